@@ -67,10 +67,10 @@ struct Dispatcher {
     // Shows or hides the title slide, which is not a page of the script. Returns whether that is
     // all that `intent` does.
     [[nodiscard]] bool PassesTitleSlide(const views::SessionIntent& intent) const {
-        using Kind = views::NarratorRequest::Kind;
+        using Kind = views::PageRequest::Kind;
         if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
             ui.shows_title_slide = jump->number == 0;
-        const auto* const request = std::get_if<views::NarratorRequest>(&intent);
+        const auto* const request = std::get_if<views::PageRequest>(&intent);
         if (request == nullptr) return false;
         if (request->kind == Kind::kBack && !workspace.saved_run().narration().can_go_back)
             ui.shows_title_slide = true;

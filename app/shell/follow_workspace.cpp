@@ -58,7 +58,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
         ui.why_event_id.reset();
         ui.Close(views::Dialog::kBrowse);
     }
-    ui.recorded_answer_count = run.lesson().narrator().answers().size();
+    ui.recorded_answer_count = run.lesson().lesson_runner().answers().size();
     ui.session_view_state = {};
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();

@@ -46,10 +46,10 @@ bool IsPageProjected(views::UiState& ui) {
 // `is_moving`, they are those of the page that the animation leads to.
 std::vector<std::string> PresenterNotes(const Run& run, bool is_moving, raft::Language language) {
     using raft::sim::Choice;
-    const raft::course::Narrator& narrator = run.lesson().narrator();
+    const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();
     const auto& lines = run.script().script.lines;
-    std::size_t first_line = narrator.page_start_line();
-    std::size_t end_line = narrator.page_end_line();
+    std::size_t first_line = lesson_runner.page_start_line();
+    std::size_t end_line = lesson_runner.page_end_line();
     if (is_moving) {
         first_line = end_line;
         while (end_line < lines.size() && !lines[end_line].command.Is<raft::sim::Say>() &&

@@ -122,7 +122,7 @@ struct ScriptFigure {
 
 views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
     Document& document = run.document();
-    const bool paced = document.uses_auto_pacing() && !run.lesson().narrator().active();
+    const bool paced = document.uses_auto_pacing() && !run.lesson().lesson_runner().active();
     session::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     return {
@@ -171,7 +171,7 @@ void AddMoment(Run& run, views::AppState& app_state) {
 
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     const session::Activity activity = run.lesson().activity();
-    const bool is_narrated = run.lesson().narrator().active();
+    const bool is_narrated = run.lesson().lesson_runner().active();
     if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
         activity == session::Activity::kInScene || app_state.scrubber.is_rewound ||
         (is_narrated && run.playing()))
@@ -193,7 +193,7 @@ void AddEarlierCluster(Run& run, views::AppState& app_state) {
     Document& document = run.document();
     const session::Activity activity = run.lesson().activity();
     if (activity == session::Activity::kOnPage || activity == session::Activity::kInScene) {
-        const auto* const cursor = run.lesson().narrator().PreviousPageCursor();
+        const auto* const cursor = run.lesson().lesson_runner().PreviousPageCursor();
         const auto* const earlier = cursor != nullptr ? document.ClusterAt(*cursor) : nullptr;
         if (earlier != nullptr && !HasTooManyChanges(*earlier, run.cluster()))
             app_state.earlier_cluster = earlier;

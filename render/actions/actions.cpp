@@ -921,7 +921,7 @@ static bool HandleNarrationKeys(const View& view) {
     if (any_pressed({ImGuiKey_PageUp}) ||
         (!is_task && any_pressed({ImGuiKey_LeftArrow, ImGuiKey_UpArrow}))) {
         view.ui.toast_text.clear();
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+        view.PostIntent(PageRequest{PageRequest::Kind::kBack});
         return true;
     }
     // A question that is answered by clicking a server also accepts the server's digit.

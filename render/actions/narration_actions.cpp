@@ -42,7 +42,7 @@ void PickChoice(const View& view, std::size_t choice_index) {
     const Narration::Choice& choice = view.app_state.narration.choices[choice_index];
     if (!choice.option_command) return view.PostIntent(GiveAnswer{choice_index});
     // Restart the task, so that each setting is tried from the same state.
-    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kRetry});
+    view.PostIntent(PageRequest{PageRequest::Kind::kRetry});
     view.Do(*choice.option_command);
 }
 
@@ -56,7 +56,7 @@ void AdvanceNarration(const View& view) {
         // One press too many must not end the presentation.
         view.ui.toast_text = view.Say(_("This is the last slide."));
     } else if (narration.state != Narration::State::kEnded || narration.is_scene) {
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kNext});
+        view.PostIntent(PageRequest{PageRequest::Kind::kNext});
     } else if (IsInteractiveSlide(view.ui)) {
         // A bare view shows one lesson only.
     } else if (narration.chosen_bugs) {

@@ -27,7 +27,7 @@ namespace render::views {
 namespace {
 
 using State = Narration::State;
-using Navigation = NarratorRequest::Kind;
+using Navigation = PageRequest::Kind;
 
 // ---- The narration strip ----
 
@@ -345,7 +345,7 @@ class NarrationStrip {
         if (!content_.back_label.empty()) {
             const std::string back_label = "◀ " + content_.back_label;
             if (TextLink(view_, "###tell-back", back_label, {footer.min.x, y}, link_style).clicked)
-                view_.PostIntent(NarratorRequest{Navigation::kBack});
+                view_.PostIntent(PageRequest{Navigation::kBack});
             free_area.min.x +=
                 canvas_->MeasureText(back_label, link_style).x + theme_.spacing.medium;
         }

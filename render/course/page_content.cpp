@@ -22,7 +22,7 @@ namespace render::views {
 namespace {
 
 using State = Narration::State;
-using Navigation = NarratorRequest::Kind;
+using Navigation = PageRequest::Kind;
 
 // Returns whether the scrubber's milestones replace the page's text, which describes a later state.
 bool IsReplaying(const View& view) {
@@ -141,7 +141,7 @@ class PageWriter {
             AddLink(texts,
                     raft::FormatText(_("Why not “{answer}”?"),
                                      {{"answer", narration_.offered_wrong_answer}}),
-                    Posting(NarratorRequest{Navigation::kShowWrongAnswer}), true);
+                    Posting(PageRequest{Navigation::kShowWrongAnswer}), true);
     }
 
     void AddMilestones(std::vector<PageText>& texts) const {
@@ -394,23 +394,23 @@ class PageWriter {
             AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
-                link("###tell-skip", _("Skip (not graded)"), NarratorRequest{Navigation::kNext});
+                link("###tell-skip", _("Skip (not graded)"), PageRequest{Navigation::kNext});
         } else if (narration_.offers_answer) {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
-                link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});
+                link("###tell-way", _("Show answer"), PageRequest{Navigation::kShowSolution});
         } else if (narration_.state == State::kTask) {
             link("###tell-skip",
                  narration_.task_was_solved ? _("Continue", "to the next text") : _("Skip"),
-                 NarratorRequest{Navigation::kNext});
+                 PageRequest{Navigation::kNext});
             // On a phone, the solution takes the place of the hints when they are used up.
             if (!narrow || !narration_.has_more_hints)
-                link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
+                link("###tell-way", _("Show solution"), PageRequest{Navigation::kShowSolution});
             // Hint precedes the links that an action adds, so that Undo does not take its place.
             if (narration_.has_more_hints)
-                link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
+                link("###tell-hint", _("Hint"), PageRequest{Navigation::kHint});
             if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
             if (!narrow || !(narration_.task_has_actions || narration_.task_is_rewound))
-                link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
+                link("###tell-again", _("Reset"), PageRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
                 link("###tell-undo", _("Undo"), raft::sim::Command(raft::sim::Undo{}));
             if (narration_.task_is_rewound)
@@ -418,12 +418,12 @@ class PageWriter {
                      raft::sim::Command(raft::sim::Redo{}));
             AddPlaybackLinks(links);
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
-            link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
+            link("###tell-again", _("Replay"), PageRequest{Navigation::kRetry});
         } else if (narration_.kind == RunKind::kCounterexample) {
             if (narration_.page < narration_.page_count) {
                 link("###tell-leave", ReturnLabel(view_), Return{});
             } else {
-                link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
+                link("###tell-again", _("Replay"), PageRequest{Navigation::kRetry});
             }
         } else if (narration_.state == State::kEnded && IsExercise()) {
             const std::string& source = view_.app_state.script_path_or_id;

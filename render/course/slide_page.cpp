@@ -240,7 +240,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     } else {
         if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
         if (!view.ui.shows_title_slide && link("###slide-previous", _("Previous", "slide")))
-            view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+            view.PostIntent(PageRequest{PageRequest::Kind::kBack});
     }
     // A lecturer who prepares a class looks for the other links on the title slide. On a touch
     // screen they would never go away.
@@ -272,7 +272,7 @@ void OnChoicePressed(const View& view) {
 void AddCaptionButtons(const View& view, const Rect& area) {
     const float middle = area.min.x + area.width() / 3;
     if (PointerAreaAt("###tell-back", {area.min, {middle, area.max.y}}))
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+        view.PostIntent(PageRequest{PageRequest::Kind::kBack});
     if (PointerAreaAt("###tell-on", {{middle, area.min.y}, area.max})) AdvanceNarration(view);
 }
 

@@ -47,7 +47,7 @@ void TryTimeout(const View& view, std::size_t step) {
     const Narration::State state = view.app_state.narration.state;
     if (state != Narration::State::kTask && state != Narration::State::kTaskDone) return;
     const raft::Micros timeout = kTimeoutsMs[step] * raft::kMillisecond;
-    view.PostIntent(NarratorRequest{NarratorRequest::Kind::kRetry});
+    view.PostIntent(PageRequest{PageRequest::Kind::kRetry});
     view.Do(raft::sim::SetOption{.name = raft::sim::OptionName::kElectionTimeout,
                                  .range = {timeout, 2 * timeout}});
 }

@@ -160,7 +160,7 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
     html.Open("div", {{"class", "navigation"}});
     if (!content.back_label.empty() &&
         html.Button("back", content.back_label, {{"class", "quiet back"}}))
-        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
+        view.PostIntent(PageRequest{PageRequest::Kind::kBack});
     // The button stays between two pages, so that it keeps the focus. It then skips the animation.
     const std::string label = narration.state == Narration::State::kAnimating
                                   ? view.Say(_("Continue", "to the next text"))

@@ -139,7 +139,7 @@ class ModelCheckerPage {
         if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
         view_.ui.Open(Page::kSession);
         if (view_.app_state.narration.state != Narration::State::kInactive)
-            view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
+            view_.PostIntent(PageRequest{PageRequest::Kind::kBeginSideRun});
         std::string branch_name = "found";
         for (int n = 2; view_.app_state.history.Find(branch_name); ++n)
             branch_name = "found-" + std::to_string(n);

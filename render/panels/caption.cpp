@@ -548,7 +548,7 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
     if (!view.shows_controls) return;
     const Theme& theme = view.theme;
     const AppState& app_state = view.app_state;
-    // The narrator sets its own pace from page to page.
+    // The lesson runner sets its own pace from page to page.
     const bool is_narrated = app_state.narration.state != Narration::State::kInactive &&
                              !app_state.narration.in_side_run;
     const std::string value = app_state.auto_speed || is_narrated

@@ -158,7 +158,7 @@ std::vector<StripFork> StripForks(const View& view) {
         const raft::sim::Branch& branch = history.branches()[id];
         if (!branch.parent) continue;
         const raft::sim::Branch& parent_branch = history.branches()[*branch.parent];
-        // A narrator that has run ahead must not give the future away.
+        // A lesson runner that has run ahead must not give the future away.
         const Micros old_end = view.app_state.narration.has_unseen_future
                                    ? branch.fork_position.at
                                    : parent_branch.end_position.at;

@@ -169,7 +169,7 @@ struct CancelJob {};
 // Navigates a lesson: next, back, hint, show the solution, retry, play the scene of
 // `Narration::offered_wrong_answer`, or begin a side run without an action. In a side run, next and
 // back step through that run.
-struct NarratorRequest {
+struct PageRequest {
     enum class Kind : std::uint8_t {
         kNext,
         kBack,
@@ -181,7 +181,7 @@ struct NarratorRequest {
     };
     Kind kind = Kind::kNext;
 
-    bool operator==(const NarratorRequest&) const = default;
+    bool operator==(const PageRequest&) const = default;
 };
 
 // Shows the slide with this number, as it is written: 0 for the title slide, or a page from 1.
@@ -212,7 +212,7 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed, OpenScenario,
-                 Restart, OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, NarratorRequest,
+                 Restart, OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest,
                  GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----

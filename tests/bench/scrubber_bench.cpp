@@ -47,7 +47,7 @@ void DragAgainstPlay(benchmark::State& state, const char* lesson_id, bool writes
             cost.frame_count += 1;
         };
         while (workspace.run().narration().state != State::kEnded) {
-            workspace.Apply(render::views::NarratorRequest{});
+            workspace.Apply(render::views::PageRequest{});
             if (workspace.run().narration().state != State::kAnimating) continue;
             while (workspace.run().narration().state == State::kAnimating) draw(playing, 1);
             if (workspace.run().lesson().UpdatedScrubber().StateAt({}).track == nullptr) continue;

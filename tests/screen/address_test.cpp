@@ -40,7 +40,7 @@ struct Tab {
     void Settle() {
         workspace.FinishWork();
         while (workspace.run().narration().state == State::kAnimating)
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
         driver.DrawFrame(0);
     }
     void Open(const std::string& link, bool is_revisit = false) {
@@ -53,7 +53,7 @@ struct Tab {
     }
     [[nodiscard]] std::string Address() const { return session::AddressOf(workspace, ui); }
     [[nodiscard]] const auto& Answers() const {
-        return workspace.saved_run().lesson().narrator().answers();
+        return workspace.saved_run().lesson().lesson_runner().answers();
     }
 };
 
@@ -72,7 +72,7 @@ TEST_CASE("address: each page has one, which leads back to it in any order") {
         };
         for (; tab.workspace.saved_run().narration().page <
                tab.workspace.saved_run().narration().page_count;
-             tab.Do(views::NarratorRequest{})) {
+             tab.Do(views::PageRequest{})) {
             if (pages.empty() || pages.back().first != tab.Address()) pages.push_back(page());
         }
         REQUIRE_FALSE(pages.empty());
@@ -105,9 +105,9 @@ TEST_CASE("address: it neither finishes a lesson nor counts as an attempt") {
     CHECK(tab.ui.progress.attempts.empty());
     for (const char* const page : {"&page=2", "&page=end"}) tab.Open("#" + kLessonId + page);
     CHECK(tab.ui.progress.completed_ids.empty());
-    tab.Do(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+    tab.Do(views::PageRequest{views::PageRequest::Kind::kBack});
     while (tab.workspace.saved_run().narration().state != State::kEnded)
-        tab.Do(views::NarratorRequest{});
+        tab.Do(views::PageRequest{});
     CHECK(tab.ui.progress.completed_ids.contains(kLessonId));
     CHECK(tab.ui.progress.TallyOf(kLessonId).right_count == 0);
 }
@@ -179,7 +179,7 @@ TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too man
     const std::string_view text = *session::FindScenario(kLessonId);
     tab.workspace.Open(session::OpenScriptText("homework.raft", text));
     tab.workspace.run().GoToPage(12);
-    REQUIRE(tab.workspace.saved_run().lesson().narrator().waits_for_action());
+    REQUIRE(tab.workspace.saved_run().lesson().lesson_runner().waits_for_action());
     tab.Open(tab.Address(), /*is_revisit=*/true);
     for (const char* const command : {"crash S1", "undo", "undo"})
         tab.Do(views::RunCommandText{command});

@@ -38,7 +38,7 @@ struct ExperimentFixture {
     }
     void ReadUpToLink() {
         for (int i = 0; i < 20 && !workspace.run().narration().lesson_link; ++i)
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
         Settle();
     }
     // Returns the start of the last occurrence of `text`, which must be given without spaces.

@@ -196,10 +196,10 @@ void AddStage(std::vector<GalleryPage>& pages) {
         [](session::Workspace& workspace, UiState&) {
             workspace.run().GoToPage(1);
             for (int i = 0; i < 50 && workspace.saved_run().narration().choices.empty(); ++i)
-                workspace.Apply(views::NarratorRequest{});
+                workspace.Apply(views::PageRequest{});
             workspace.Apply(views::GiveAnswer{0});
             for (int i = 0; i < 50 && workspace.origin() != nullptr; ++i)
-                workspace.Apply(views::NarratorRequest{});
+                workspace.Apply(views::PageRequest{});
         });
     add("rules", "leader-crash", 0, [](session::Workspace&, UiState& ui) {
         ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);

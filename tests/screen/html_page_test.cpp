@@ -79,7 +79,7 @@ struct Reader {
     void SkipTo(const std::string& question) {
         for (int i = 0; !Has(workspace.saved_run().narration().prompt.english(), question); ++i) {
             REQUIRE(i < 200);
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
             workspace.FinishWork();
         }
         Settle();
@@ -214,7 +214,7 @@ say "S3 is already running."
     }
     reader.Settle();
     CHECK(Has(reader.content(), "S1 leads."));
-    CHECK(reader.workspace.saved_run().lesson().narrator().answers().empty());
+    CHECK(reader.workspace.saved_run().lesson().lesson_runner().answers().empty());
 }
 
 TEST_CASE("HTML: after a wrong answer, the page names what was missed and offers no second try") {

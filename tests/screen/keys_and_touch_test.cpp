@@ -61,7 +61,7 @@ struct Student {
     void SkipTo(State state) {
         for (int i = 0; now().state != state; ++i) {
             REQUIRE(i < 200);
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
             workspace.FinishWork();
         }
         Look();
@@ -211,7 +211,7 @@ struct Student {
         if (asked.played_server) return Use("###choice-1");
         const sim::Script& script = workspace.run().script().script;
         std::vector<const sim::Choice*> choices;
-        for (std::size_t i = workspace.run().lesson().narrator().page_end_line();
+        for (std::size_t i = workspace.run().lesson().lesson_runner().page_end_line();
              !script.lines[--i].command.Is<sim::Question>();) {
             if (const auto* choice = script.lines[i].command.As<sim::Choice>())
                 choices.insert(choices.begin(), choice);
@@ -230,7 +230,7 @@ struct Student {
         }
         if (asked.is_multi_select || asked.allows_multiple_selection) GoOn();
         if (!asked.answer_chooses_rule && !asked.asks_for_step)
-            REQUIRE(workspace.saved_run().lesson().narrator().answers().back().is_correct);
+            REQUIRE(workspace.saved_run().lesson().lesson_runner().answers().back().is_correct);
     }
 
     void Finish() {
@@ -292,7 +292,7 @@ TEST_CASE("touch: on a phone, a lesson's entries keep their commands") {
     Student student(Device::kTouch, "lesson-16-snapshots");
     for (int i = 0; !student.now().text.english().starts_with("Three more writes"); ++i) {
         REQUIRE(i < 50);
-        student.workspace.Apply(views::NarratorRequest{});
+        student.workspace.Apply(views::PageRequest{});
         student.workspace.FinishWork();
     }
     student.Look();
@@ -365,7 +365,7 @@ TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts")
     for (const bool is_on : {false, true}) {
         student.ui.uses_single_key_shortcuts = is_on;
         for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3}) student.Press(key);
-        CHECK(student.workspace.saved_run().lesson().narrator().answers().empty() == !is_on);
+        CHECK(student.workspace.saved_run().lesson().lesson_runner().answers().empty() == !is_on);
     }
 }
 
@@ -427,7 +427,7 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.Use("###tell-hint");
         const Narration before = student.now();
         const std::size_t answers =
-            student.workspace.saved_run().lesson().narrator().answers().size();
+            student.workspace.saved_run().lesson().lesson_runner().answers().size();
         student.Use("###term-committed");
         CHECK(Student::Sees("Every later leader has them."));
         CHECK(Student::Sees("Lesson 4"));
@@ -441,7 +441,7 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         CHECK(student.now().lesson_number == "11");
         CHECK(student.now().page == before.page);
         CHECK(student.now().hints == before.hints);
-        CHECK(student.workspace.saved_run().lesson().narrator().answers().size() == answers);
+        CHECK(student.workspace.saved_run().lesson().lesson_runner().answers().size() == answers);
         CHECK(student.workspace.origin() == nullptr);
     }
 }

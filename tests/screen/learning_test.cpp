@@ -25,7 +25,7 @@ namespace {
 
 using State = raft::course::Narration::State;
 using Verdict = raft::course::Narration::Verdict;
-using Navigation = views::NarratorRequest::Kind;
+using Navigation = views::PageRequest::Kind;
 
 constexpr render::Vec2 kSmallPhone{390, 664};
 // Until the ring has glided to a new layout, it lacks the labels that would cover a server.
@@ -65,7 +65,7 @@ struct Student {
         };
         for (int i = 0; !is_reached(); ++i) {
             REQUIRE(i < 200);
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
             driver.DrawFrame(0);
         }
         Wait(0);
@@ -113,7 +113,7 @@ TEST_CASE("learning: a wrong answer is marked beside its choices") {
 
 TEST_CASE("learning: the last core lesson leads to its rule, and to testing one's own Raft") {
     Student student("lesson-14-persistent-state");
-    while (student.now().state != State::kEnded) student.workspace.Apply(views::NarratorRequest{});
+    while (student.now().state != State::kEnded) student.workspace.Apply(views::PageRequest{});
     student.Wait(10);
     CHECK(Student::Sees("In code: Save all three"));
     CHECK(Student::Sees("raftarium test"));
@@ -140,7 +140,7 @@ TEST_CASE("learning: another try at a solved task still offers Continue") {
     student.Click("Longertimeout");
     student.Wait(80);
     REQUIRE(student.now().state == State::kTaskDone);
-    student.workspace.Apply(views::NarratorRequest{Navigation::kRetry});
+    student.workspace.Apply(views::PageRequest{Navigation::kRetry});
     student.Wait(70);
     // It names no round trip to the crashed S2, and no disk, because this lesson has none.
     CHECK(student.now().unmet_goal_text.english().ends_with(
@@ -233,7 +233,7 @@ TEST_CASE("learning: a lesson outside the course does not move the student's pla
     Student student("your-raft");
     student.ui.progress.MergePlace(1, {1, "lesson-01-leader-election", 3});
     student.Wait(100);
-    student.workspace.Apply(views::NarratorRequest{});
+    student.workspace.Apply(views::PageRequest{});
     student.Wait(100);
     REQUIRE(student.now().page > 1);
     CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-01-leader-election");
@@ -241,7 +241,7 @@ TEST_CASE("learning: a lesson outside the course does not move the student's pla
 
 TEST_CASE("learning: an author's scenario says when its text is about another run") {
     Student student(ScriptOf("cluster 3\nsay \"One\"\nrun 9ms\nsay \"Two\"\n"));
-    student.workspace.Apply(views::NarratorRequest{});
+    student.workspace.Apply(views::PageRequest{});
     student.Wait(100);
     CHECK_FALSE(Student::Sees("You have changed this run"));
     student.workspace.Apply(views::RunCommandText{"set latency 7ms"});
@@ -306,7 +306,7 @@ TEST_CASE("learning: a missed exercise leads to its lesson") {
     Student student("practice:what-goes-wrong:82323:2");
     student.Click("Neither");
     while (student.workspace.saved_run().narration().state != State::kEnded)
-        student.workspace.Apply(views::NarratorRequest{});
+        student.workspace.Apply(views::PageRequest{});
     student.Wait(10);
     const std::string number = student.now().taught_in_lesson;
     CHECK(student.ui.progress.NeedsReview(number));
@@ -373,12 +373,12 @@ TEST_CASE("learning: after a stray click the answer is offered, and the question
             student.workspace.AnswerByClick({raft::course::TargetKind::kServer, 1, 0});
             student.Wait(1);
             CHECK(Student::Sees(question));
-            student.workspace.Apply(views::NarratorRequest{});
+            student.workspace.Apply(views::PageRequest{});
             student.Wait(1);
             REQUIRE(student.now().state == State::kQuestion);
             student.Click("Showanswer");
             CHECK(Student::Sees(question + "Answer: S1 It has the votes."));
-            const auto& answers = student.workspace.saved_run().lesson().narrator().answers();
+            const auto& answers = student.workspace.saved_run().lesson().lesson_runner().answers();
             REQUIRE(answers.size() == 1);
             CHECK_FALSE(answers.front().is_correct);
         }
@@ -412,7 +412,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     CHECK(Student::Sees("Start the course"));
     student.ui.Open(views::Page::kSession);
     while (student.now().state != State::kEnded) {
-        student.workspace.Apply(views::NarratorRequest{});
+        student.workspace.Apply(views::PageRequest{});
         student.Wait(0);
     }
     student.ui.Open(views::Page::kStart);
@@ -581,10 +581,10 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
         CAPTURE(lesson.id);
         Student student(lesson.id);
         for (; student.now().state != State::kEnded;
-             student.workspace.Apply(views::NarratorRequest{})) {
+             student.workspace.Apply(views::PageRequest{})) {
             if (student.now().state != State::kTask) continue;
             const raft::sim::EventId before = student.workspace.saved_run().cluster().last_event();
-            student.workspace.Apply(views::NarratorRequest{Navigation::kShowSolution});
+            student.workspace.Apply(views::PageRequest{Navigation::kShowSolution});
             REQUIRE(student.now().solution_step.has_value());
             while (const auto shown = student.now().solution_step) {
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
@@ -602,8 +602,8 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
 
 TEST_CASE("learning: the pointer of \"Show solution\" does not cover a dialog") {
     Student student("lesson-01-leader-election");
-    while (student.now().state != State::kTask) student.workspace.Apply(views::NarratorRequest{});
-    student.workspace.Apply(views::NarratorRequest{Navigation::kShowSolution});
+    while (student.now().state != State::kTask) student.workspace.Apply(views::PageRequest{});
+    student.workspace.Apply(views::PageRequest{Navigation::kShowSolution});
     student.Wait(1);
     CHECK(!ImGui::GetForegroundDrawList()->VtxBuffer.empty());
     student.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);

@@ -143,7 +143,7 @@ std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::
             workspace.run().document().StepToTell().caption;
         REQUIRE(caption != nullptr);
         text += caption->sentence.english() + " " + caption->details.english() + "\n";
-        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+        workspace.Apply(views::PageRequest{views::PageRequest::Kind::kNext});
     }
     return text;
 }
@@ -159,7 +159,7 @@ TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' la
     ui.shows_title_slide = false;
     workspace.Apply(views::RunCommandText{"crash S1"});
     for (int i = 0; i < 13; ++i) {
-        workspace.Apply(views::NarratorRequest{});
+        workspace.Apply(views::PageRequest{});
         workspace.FinishWork();
         driver.DrawFrame();
     }
@@ -351,14 +351,14 @@ TEST_CASE("lecture: every press changes the slide within a quarter of a second")
         while (workspace.saved_run().narration().page <
                workspace.saved_run().narration().page_count) {
             INFO(std::string(id), " after slide ", workspace.saved_run().narration().page);
-            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+            workspace.Apply(views::PageRequest{views::PageRequest::Kind::kNext});
             if (!workspace.saved_run().playing()) continue;
             REQUIRE(workspace.saved_run().narration().slide.bullet_points.empty());
             const std::string start = picture();
             for (int i = 0; i < 5; ++i) workspace.Advance(50 * kMillisecond);
             if (!workspace.saved_run().playing()) continue;
             CHECK((picture() != start));
-            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+            workspace.Apply(views::PageRequest{views::PageRequest::Kind::kNext});
         }
     }
 }
@@ -532,7 +532,7 @@ TEST_CASE("lecture: a side run shows the servers that its slide hides") {
     driver.DrawFrame();
     REQUIRE(Shows("S2"));
     CHECK_FALSE(Shows("S3"));
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
     driver.DrawFrame();
     CHECK(Shows("S3"));

@@ -47,7 +47,7 @@ TEST_CASE("model checker: a link about a bug leads to the page of rules, whose r
     ModelCheckerFixture fixture("bug-vote-for-all");
     session::Workspace& workspace = fixture.workspace;
     for (int i = 0; i < 30 && !workspace.saved_run().narration().lesson_link; ++i)
-        workspace.Apply(views::NarratorRequest{});
+        workspace.Apply(views::PageRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
     fixture.Click("counterexample");
     CHECK(fixture.ui.page == views::Page::kRules);
@@ -55,7 +55,7 @@ TEST_CASE("model checker: a link about a bug leads to the page of rules, whose r
     std::string told;
     for (int i = 0; i < 40 && workspace.run().narration().is_scene; ++i) {
         told += workspace.run().narration().text.english();
-        workspace.Apply(views::NarratorRequest{});
+        workspace.Apply(views::PageRequest{});
     }
     CHECK(told.find("In correct Raft:") != told.npos);
     CHECK(told.find("Election Safety was violated") != told.npos);

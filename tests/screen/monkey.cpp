@@ -60,7 +60,7 @@ enum class Kind {
     kPress,
     kType,
     kRest,
-    kTell,  // A narrator request, identified by `number`; a higher number is `Return`.
+    kTell,  // A lesson runner request, identified by `number`; a higher number is `Return`.
     kDo,    // A command, as from the palette.
     kGoOn,  // Closes the program and starts it again.
     kToTheEnd
@@ -194,7 +194,7 @@ std::string AnyReading(Draw& draw) {
 }
 
 Input AnyOfReader(Draw& draw) {
-    using Navigation = views::NarratorRequest::Kind;
+    using Navigation = views::PageRequest::Kind;
     Input input{.kind = Kind::kTell};
     const int what = draw.In(0, 99);
     for (float& share : input.position) share = static_cast<float>(draw.In(0, 1000)) / 1000;
@@ -341,12 +341,12 @@ void Trial::Do(const Input& input) {
             Rest();
             break;
         case Kind::kTell:
-            if (input.number > static_cast<int>(views::NarratorRequest::Kind::kBeginSideRun)) {
+            if (input.number > static_cast<int>(views::PageRequest::Kind::kBeginSideRun)) {
                 workspace_.Apply(views::Return{});
                 break;
             }
             workspace_.Apply(
-                views::NarratorRequest{static_cast<views::NarratorRequest::Kind>(input.number)});
+                views::PageRequest{static_cast<views::PageRequest::Kind>(input.number)});
             break;
         case Kind::kDo:
             workspace_.Apply(views::RunCommandText{input.text});
@@ -386,7 +386,7 @@ void Trial::GoOnAfterClosing() {
     const std::size_t page = HasAutosave(workspace_.open_script()) ? 0
                              : is_lesson ? ui_.progress.PageOf(TextHashOf(run.script()))
                                          : run.narration().page;
-    const std::vector<raft::course::AnswerRecord> answers = run.lesson().narrator().answers();
+    const std::vector<raft::course::AnswerRecord> answers = run.lesson().lesson_runner().answers();
     OpenAgain();
     while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
     if (workspace_.load_failure()) Fail("damaged: " + workspace_.load_failure()->error.english());
@@ -395,7 +395,7 @@ void Trial::GoOnAfterClosing() {
         Fail("page " + std::to_string(page) + " became " + std::to_string(again));
     for (const raft::course::AnswerRecord& answer : answers) {
         if (is_lesson && answer.choice_index &&
-            FirstAnswerTo(answer, workspace_.run().lesson().narrator().answers()) == nullptr)
+            FirstAnswerTo(answer, workspace_.run().lesson().lesson_runner().answers()) == nullptr)
             Fail("the answer to \"" + answer.prompt.english() + "\" is lost");
     }
 }
@@ -414,7 +414,7 @@ void Trial::ReadToEnd() {
         const State state = workspace_.saved_run().narration().state;
         if (state == State::kEnded || state == State::kInactive) break;
         if (i == kTextsMost) Fail("the lesson has no end");
-        workspace_.Apply(views::NarratorRequest{});
+        workspace_.Apply(views::PageRequest{});
         DrawFrames(1, raft::sim::kSecond / 2);
     }
     if (workspace_.saved_run().document().script_problem())

@@ -109,8 +109,8 @@ std::string ContentOf(const session::Run& run) {
     const raft::course::Narration page = run.narration();
     std::string text = run.script().title.english() + ", page " + std::to_string(page.page) +
                        " of " + std::to_string(page.page_count) + ", " +
-                       std::to_string(run.lesson().narrator().answers().size()) + " answers, at " +
-                       std::to_string(run.cluster().now());
+                       std::to_string(run.lesson().lesson_runner().answers().size()) +
+                       " answers, at " + std::to_string(run.cluster().now());
     for (const raft::sim::Branch& branch : run.history().branches()) {
         if (page.page == 0) text += ", " + branch.name;
     }
@@ -212,7 +212,7 @@ class Wanderer {
         } else if (page.state == State::kQuestion && !page.choices.empty()) {
             program_.Do(views::GiveAnswer{rng_.Below(page.choices.size())});
         } else if (page.page < page.page_count && !page.in_side_run && rng_.Below(2) == 0) {
-            program_.Do(views::NarratorRequest{});
+            program_.Do(views::PageRequest{});
         } else if (!ui_.shows_title_slide) {
             program_.Do(views::RunCommandText{"put k " + std::to_string(rng_.Below(1000))});
         }
@@ -256,7 +256,7 @@ TEST_CASE("places: Start over is silent, and Recent work has the run, also after
     CHECK(program.ui.toast_text.empty());
 
     program.Do(views::OpenScenario{"leader-crash"});
-    program.Do(views::NarratorRequest{});
+    program.Do(views::PageRequest{});
     program.Start();
     for (const char* label : {"Menu", "Recent work", "S2 was made"}) program.Click(label);
     CHECK(StateOf(program.run().cluster()) == state);
@@ -392,14 +392,13 @@ TEST_CASE("places: an unfinished lesson resumes after another, and a finished on
     for (const bool is_finished : {false, true}) {
         Program program;
         program.Do(views::OpenScenario{id});
-        for (int i = 0; i < 3; ++i)
-            program.Do(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+        for (int i = 0; i < 3; ++i) program.Do(views::PageRequest{views::PageRequest::Kind::kNext});
         const std::size_t page = program.run().narration().page;
         REQUIRE(page > 1);
-        while (is_finished && !program.run().lesson().narrator().ended())
-            program.Do(views::NarratorRequest{});
+        while (is_finished && !program.run().lesson().lesson_runner().ended())
+            program.Do(views::PageRequest{});
         program.Do(views::OpenScenario{"lesson-00-why-consensus"});
-        program.Do(views::NarratorRequest{});
+        program.Do(views::PageRequest{});
         program.Start();
         program.Search(id);
         CHECK(program.run().script().path_or_id == id);
@@ -434,7 +433,7 @@ TEST_CASE("places: a server's menu ends with its page of a lesson") {
     program.ui.menu_target = {views::TargetKind::kServer, 0};
     program.Settle();
     REQUIRE(program.ui.menu_popup_opened);
-    program.Do(views::NarratorRequest{});
+    program.Do(views::PageRequest{});
     CHECK_FALSE(program.ui.menu_popup_opened);
 }
 
@@ -602,7 +601,7 @@ TEST_CASE(
         Program program;
         program.Search("Change a rule");
         program.PlayCounterexample();
-        program.Do(views::NarratorRequest{});
+        program.Do(views::PageRequest{});
         address = session::AddressOf(*program.workspace, program.ui);
         content = ContentOf(program.run());
         program.Press(ImGuiKey_Escape);
@@ -705,7 +704,7 @@ TEST_CASE("start page: F1 works, and the run behind it is neither presented nor 
     Program program;
     program.Search("Change a rule");
     program.PlayCounterexample();
-    program.Do(views::NarratorRequest{});
+    program.Do(views::PageRequest{});
     program.ui.Open(Page::kStart);
     program.Settle();
     CHECK_FALSE(FindFrameText("Resume:"));

@@ -53,7 +53,7 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     go_on_until(State::kEnded);
     for (int i = 0; workspace.saved_run().narration().state != State::kQuestion; ++i) {
         REQUIRE(i < 10);
-        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+        workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBack});
     }
     driver.DrawFrame();
     driver.Type(std::string(1, KeyOf(workspace, true)));

@@ -76,7 +76,7 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     CHECK_FALSE(FindFrameText("longer-log-wins"));
     for (int i = 0; i < 2000 && scene.cluster().violations().empty(); ++i) {
         if (scene.narration().state == State::kWaiting)
-            fixture.workspace.Apply(views::NarratorRequest{});
+            fixture.workspace.Apply(views::PageRequest{});
         fixture.workspace.Advance(100'000);
     }
     CHECK_FALSE(scene.cluster().violations().empty());
@@ -194,7 +194,7 @@ TEST_CASE("rules page: a counterexample returns from its last text, without an e
         REQUIRE(presses < 50);
         fixture.workspace.Advance(60 * raft::kSecond);
         CHECK(fixture.workspace.run().narration().state != State::kEnded);
-        fixture.workspace.Apply(views::NarratorRequest{});
+        fixture.workspace.Apply(views::PageRequest{});
     }
 }
 
@@ -235,7 +235,7 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     for (int i = 0; i < 5000 && workspace.saved_run().narration().state != State::kEnded; ++i) {
         const State state = workspace.saved_run().narration().state;
         if (state == State::kQuestion) workspace.Apply(views::GiveAnswer{0});
-        if (state == State::kWaiting) workspace.Apply(views::NarratorRequest{});
+        if (state == State::kWaiting) workspace.Apply(views::PageRequest{});
         workspace.Advance(100'000);
     }
     fixture.Settle();

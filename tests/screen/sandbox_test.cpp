@@ -111,7 +111,7 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     REQUIRE(ui.dock_view == views::ViewById("terms"));
     workspace.Apply(views::OpenScenario{"lesson-04-log-replication"});
     driver.DrawFrame();
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
     CHECK(ui.dock_view == views::ViewById("logs"));
     // A later choice by the user is kept.

@@ -97,8 +97,8 @@ struct Window {
     }
     void NextPage() {
         do {
-            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
-        } while (workspace.run().lesson().narrator().animation_end_position());
+            workspace.Apply(views::PageRequest{views::PageRequest::Kind::kNext});
+        } while (workspace.run().lesson().lesson_runner().animation_end_position());
         Settle();
     }
     // Returns how many runs of the recent work have `text` in their autosave.

@@ -139,7 +139,11 @@ class Model {
         } while (IsMoving(window));
     }
     static bool IsMoving(const Window& window) {
-        return window.workspace->run().lesson().narrator().animation_end_position().has_value();
+        return window.workspace->run()
+            .lesson()
+            .lesson_runner()
+            .animation_end_position()
+            .has_value();
     }
     static void Do(Window& window, const views::Intent& intent) {
         shell::Dispatch(intent, *window.workspace, window.ui, {});
@@ -249,7 +253,7 @@ class Model {
         const session::Run& run = window.workspace->run();
         REQUIRE(run.narration().page == lesson_page_);
         REQUIRE_FALSE(run.narration().task_has_actions);
-        REQUIRE(run.lesson().narrator().answers().empty() == (lesson_page_ < kPageOfTask));
+        REQUIRE(run.lesson().lesson_runner().answers().empty() == (lesson_page_ < kPageOfTask));
         if (lesson_page_ == kPageOfTask) {
             const bool solves = random_.Below(2) == 0;
             Do(window, views::RunCommandText{solves ? "crash S1" : "crash S2"});
@@ -257,7 +261,7 @@ class Model {
             if (!solves) return;
         }
         if (run.narration().is_open_question) Do(window, views::GiveAnswer{0});
-        while (run.narration().page == lesson_page_) Do(window, views::NarratorRequest{});
+        while (run.narration().page == lesson_page_) Do(window, views::PageRequest{});
         lesson_page_ += 1;
     }
 

@@ -122,7 +122,7 @@ class Reader {
                                        !views::IsSlideDiagram(narration.slide.view_id);
             if (shows_cluster && workspace_.origin() == nullptr) CheckPage(narration);
             if (narration.state == Narration::State::kEnded) return;
-            workspace_.Apply(views::NarratorRequest{});
+            workspace_.Apply(views::PageRequest{});
             workspace_.FinishWork();
         }
         FAIL("the script does not end");
@@ -328,7 +328,7 @@ TEST_CASE("stable picture: on a phone, the heading of a side does not slide thro
         CAPTURE(page);
         workspace.run().GoToPage(page);
         for (int i = 0; i < 5; ++i) driver.DrawFrame(100 * kMillisecond);
-        workspace.Apply(views::NarratorRequest{});
+        workspace.Apply(views::PageRequest{});
         bool has_overlap = false;
         for (int i = 0; i < 100; ++i) {
             driver.DrawFrame(30 * kMillisecond);
@@ -366,7 +366,7 @@ TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back
     workspace.Apply(views::GiveAnswer{1});
     REQUIRE(workspace.origin() != nullptr);
     CHECK(workspace.run().narration().example.Label().empty());
-    workspace.Apply(views::NarratorRequest{});
+    workspace.Apply(views::PageRequest{});
     REQUIRE(workspace.origin() == nullptr);
     CHECK(workspace.saved_run().narration().example.Label().english() == "Same cluster, rewound");
 }

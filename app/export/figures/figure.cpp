@@ -204,7 +204,8 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
     }
     if (shots.empty()) {
         shots.emplace_back(run, options, language).annotations =
-            run.lesson().narrator().active() ? AnnotationsHere(run) : AnnotationsBefore(script, "");
+            run.lesson().lesson_runner().active() ? AnnotationsHere(run)
+                                                  : AnnotationsBefore(script, "");
         return shots;
     }
     // In the compact style of the Raft paper, the script's own marks leave no room for others.
@@ -982,7 +983,7 @@ bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
     auto parts = shot.run->narration().visible_parts;
     for (const raft::sim::Script::Line& line : shot.run->script().script.lines) {
         const auto* const show = line.command.As<raft::sim::Show>();
-        if (show != nullptr && !shot.run->lesson().narrator().active()) parts = show->parts;
+        if (show != nullptr && !shot.run->lesson().lesson_runner().active()) parts = show->parts;
     }
     return parts && std::ranges::count(*parts, part) > 0;
 }

@@ -186,11 +186,11 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
     session::Run& run = *step.run;
     if (step_list.has_pages) {
         if (step_number > 1) run.GoToPage(step_number - 1);
-        step.first_line = step_number > 1 ? run.lesson().narrator().page_end_line() : 0;
+        step.first_line = step_number > 1 ? run.lesson().lesson_runner().page_end_line() : 0;
         const raft::sim::BranchId branch = run.history().branch();
         const raft::sim::EventId event = run.cluster().last_event();
         run.GoToPage(step_number);
-        step.end_line = run.lesson().narrator().page_end_line();
+        step.end_line = run.lesson().lesson_runner().page_end_line();
         step.text = run.narration().text.In(language);
         const raft::sim::Script& lines = run.script().script;
         if (step_number > 1 && branch == run.history().branch() &&
@@ -219,8 +219,8 @@ std::optional<SlideStep> StepOfPage(const session::LoadedScript& script, std::si
     step.run->GoToPage(number);
     const raft::course::Narration narration = step.run->narration();
     if (number == 0 || narration.page != number) return std::nullopt;
-    step.first_line = step.run->lesson().narrator().page_start_line();
-    step.end_line = step.run->lesson().narrator().page_end_line();
+    step.first_line = step.run->lesson().lesson_runner().page_start_line();
+    step.end_line = step.run->lesson().lesson_runner().page_end_line();
     step.text = narration.text.In(language);
     step.example = narration.example;
     step.UseServerNames(language);
@@ -386,7 +386,7 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
         // Without a slide title, the first request only closes the vote.
         session::LessonPlayer& lesson = step.run->lesson();
         lesson.NextPage();
-        answer = lesson.narrator().judged_answer().correct_answer.In(language);
+        answer = lesson.lesson_runner().judged_answer().correct_answer.In(language);
         if (answer.empty()) {
             lesson.NextPage();
             answer = step.run->narration().judged_answer.correct_answer.In(language);
@@ -1188,7 +1188,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
                 example.change == Change::kBackInTime)
                 example.change = Change::kNone;
         }
-        // The narrator has compared the step with the one before it in the script.
+        // The lesson runner has compared the step with the one before it in the script.
         example.is_evidently_new = std::exchange(previous_number, number) + 1 == number &&
                                    run.narration().example.is_evidently_new;
         step.value().example = example;
@@ -1233,7 +1233,7 @@ class SlideShow {
 
     [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(session::Run& run) {
         const raft::course::Narration narration = run.narration();
-        const bool is_moving = run.lesson().narrator().animation_end_position().has_value();
+        const bool is_moving = run.lesson().lesson_runner().animation_end_position().has_value();
         const std::size_t number = narration.page + (is_moving ? 1 : 0);
         if (!pages_.contains(number)) moving_section_ = LayOutSection(number);
         const Page& page = pages_[number];

@@ -110,7 +110,7 @@ bool PagesLeft(const session::Run& run) {
 
 // Leaves the current page, or completes the way to the next one.
 void TurnPage(session::Workspace& workspace) {
-    workspace.Apply(views::NarratorRequest{});
+    workspace.Apply(views::PageRequest{});
     workspace.FinishWork();
 }
 
@@ -359,12 +359,12 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
 
 bool VideoTimeline::PlayToPage() {
     session::Run& run = workspace_->run();
-    if (!run.lesson().narrator().animation_end_position()) return false;
-    // The narrator sets the pace, as it does in the window.
+    if (!run.lesson().lesson_runner().animation_end_position()) return false;
+    // The lesson runner sets the pace, as it does in the window.
     run.lesson().Advance(kSecond / fps_);
-    if (run.lesson().narrator().animation_end_position()) return true;
+    if (run.lesson().lesson_runner().animation_end_position()) return true;
     // A scene has no closing page.
-    if (run.lesson().is_scene() && run.lesson().narrator().ended()) TurnPage(*workspace_);
+    if (run.lesson().is_scene() && run.lesson().lesson_runner().ended()) TurnPage(*workspace_);
     return false;
 }
 

@@ -127,7 +127,7 @@ raft::sim::Speed Document::LessonSpeed() const {
         return network.at(slot).arrival_time() && !raft::sim::IsRoutine(network.at(slot).message);
     });
     // In simulated microseconds per real millisecond, on the default network.
-    const raft::sim::Speed speed = raft::course::Narrator::kAnimationMicrosPerRealMs;
+    const raft::sim::Speed speed = raft::course::LessonRunner::kAnimationMicrosPerRealMs;
     const raft::sim::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
     return factor * speed;
 }

@@ -72,11 +72,12 @@ void JobQueue::PrependAction(std::function<void()> action) {
 }
 
 bool JobQueue::has_work() const {
-    return lesson_.narrator().is_looking_ahead() || runner_.is_seeking(history_) || !tasks_.empty();
+    return lesson_.lesson_runner().is_looking_ahead() || runner_.is_seeking(history_) ||
+           !tasks_.empty();
 }
 
 void JobQueue::RunSlice(std::int64_t /*events*/) {
-    if (lesson_.narrator().is_looking_ahead()) return lesson_.NextPage();
+    if (lesson_.lesson_runner().is_looking_ahead()) return lesson_.NextPage();
     if (runner_.is_seeking(history_)) return document_.RunDueLines();
     // The task may push others in front of itself.
     const auto task = tasks_.begin();
@@ -85,8 +86,8 @@ void JobQueue::RunSlice(std::int64_t /*events*/) {
 }
 
 void JobQueue::RunInitialSlices() {
-    // The narrator has already used its own budget.
-    if (lesson_.narrator().is_looking_ahead()) return;
+    // The lesson runner has already used its own budget.
+    if (lesson_.lesson_runner().is_looking_ahead()) return;
     // A count rather than a time, to be deterministic.
     constexpr int kInitialSlices = 25;
     const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
@@ -162,7 +163,7 @@ void JobQueue::Do(const Command& command, const OnError& on_error) {
         if (!status.ok() && on_error) on_error(status.error());
         return;
     }
-    lesson_.narrator().BeforeAct(lesson_.narrator_context());
+    lesson_.lesson_runner().BeforeAct(lesson_.lesson_context());
     // If tasks are pending, this command is part of larger work that has its own label.
     if (tasks_.empty()) status_.description = raft::LocalizedText(raft::sim::Print(command));
     start_time_ = history_.now();
@@ -182,7 +183,7 @@ void JobQueue::Do(const Command& command, const OnError& on_error) {
         if (exceeds_limit) history_.CancelRun(command_run_);
         if (!exceeds_limit &&
             !command_run_.advance(history_, last_event_id + raft::sim::kEventsPerSlice)) {
-            lesson_.narrator().ObserveEvents(history_);
+            lesson_.lesson_runner().ObserveEvents(history_);
             document_.Sync();
             return false;
         }
@@ -267,7 +268,7 @@ bool JobQueue::SkipSlice(Micros at) {
 
 void JobQueue::SeekPage(std::size_t page, bool stops_at_unanswered) {
     Append([this, page, stops_at_unanswered] {
-        if (!stops_at_unanswered || !lesson_.narrator().AwaitsFirstAttempt())
+        if (!stops_at_unanswered || !lesson_.lesson_runner().AwaitsFirstAttempt())
             return SeekPageSlice(page);
         if (lesson_.narration().page < page) {
             document_.SetNotice({.text = _("A link cannot skip the questions of an assignment."),
@@ -278,7 +279,7 @@ void JobQueue::SeekPage(std::size_t page, bool stops_at_unanswered) {
 }
 
 void JobQueue::UndoInTask() {
-    std::vector<std::string> lines = lesson_.narrator().TaskCommandsSoFar(history_);
+    std::vector<std::string> lines = lesson_.lesson_runner().TaskCommandsSoFar(history_);
     for (bool is_action = false; !is_action && !lines.empty(); lines.pop_back()) {
         const auto command = Parse(lines.back());
         is_action = command && IsAction(*command);
@@ -288,21 +289,21 @@ void JobQueue::UndoInTask() {
 
 // The goal of a task remembers what has happened, so a seek would not do.
 void JobQueue::ReplayTask(const std::vector<std::string>& lines) {
-    lesson_.TurnPage({views::NarratorRequest::Kind::kRetry});
+    lesson_.TurnPage({views::PageRequest::Kind::kRetry});
     document_.undo_stack().Clear();
-    PrependAction([this] { lesson_.narrator().SetRunning(false); });
+    PrependAction([this] { lesson_.lesson_runner().SetRunning(false); });
     PrependCommands(lines);
     RunInitialSlices();
 }
 
 bool JobQueue::SeekPageSlice(std::size_t page) {
     using State = raft::course::Narration::State;
-    (void)lesson_.narrator().TakeScene();  // A scene changes no page, so a seek leaves it out.
+    (void)lesson_.lesson_runner().TakeScene();  // A scene changes no page, so a seek leaves it out.
     const raft::course::Narration narration = lesson_.narration();
     if (narration.state == State::kEnded || narration.state == State::kInactive) return true;
     const bool reached = narration.page >= page && narration.state != State::kAnimating;
     if (!reached) PrependAction([this] { lesson_.NextPage(); });
-    if (narration.state == State::kTask) PrependCommands(lesson_.narrator().SavedSolution());
+    if (narration.state == State::kTask) PrependCommands(lesson_.lesson_runner().SavedSolution());
     return reached;
 }
 
@@ -318,7 +319,7 @@ void JobQueue::ResumeAt(std::size_t page) {
     SeekPage(page);
     AppendAction([this] {
         // The way there may have replayed the student's solutions.
-        lesson_.narrator().SetRunning(false);
+        lesson_.lesson_runner().SetRunning(false);
         document_.undo_stack().Clear();
         document_.SetResumed(true);
     });

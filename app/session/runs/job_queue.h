@@ -18,8 +18,8 @@ namespace app::session {
 // Yields once the time that background work may use per frame has passed.
 [[nodiscard]] raft::ShouldYield FrameDeadline(int milliseconds = 12);
 
-// Runs the narrator's look-ahead and the script's seeks, and then the queued tasks. Unlike other
-// jobs, it has work again whenever a task is added, even after `Cancel`.
+// Runs the lesson runner's look-ahead and the script's seeks, and then the queued tasks. Unlike
+// other jobs, it has work again whenever a task is added, even after `Cancel`.
 class JobQueue : public raft::Job {
   public:
     // Each call does one slice and returns true when the task is finished. It may add other tasks.
@@ -73,7 +73,7 @@ class JobQueue : public raft::Job {
     // passes no question or task that the student has never attempted.
     void SeekPage(std::size_t page, bool stops_at_unanswered = false);
     bool SeekPageSlice(std::size_t page);
-    // Takes back the student's last action, and pauses. REQUIRES: `Narrator::HasTaskActions`.
+    // Takes back the student's last action, and pauses. REQUIRES: `LessonRunner::HasTaskActions`.
     void UndoInTask();
     // Restarts the open task, executes the commands in `lines`, and pauses.
     void ReplayTask(const std::vector<std::string>& lines);

@@ -1,4 +1,4 @@
-// Drives the narrator, and checks the user's commands against its page.
+// Drives the lesson runner, and checks the user's commands against its page.
 
 #include "app/session/runs/lesson_player.h"
 
@@ -19,59 +19,59 @@ namespace app::session {
 using raft::sim::Command;
 
 Activity LessonPlayer::activity() const {
-    if (!narrator_.active()) return has_origin() ? Activity::kInSideRun : Activity::kFree;
+    if (!lesson_runner_.active()) return has_origin() ? Activity::kInSideRun : Activity::kFree;
     if (!ProtectsPages()) return Activity::kOnCaption;
-    if (narrator_.waits_for_action()) return Activity::kInTask;
+    if (lesson_runner_.waits_for_action()) return Activity::kInTask;
     return is_scene_ ? Activity::kInScene : Activity::kOnPage;
 }
 
 void LessonPlayer::Reset() {
-    narrator_ =
-        narrates_ ? raft::course::Narrator(document_.script().script) : raft::course::Narrator();
+    lesson_runner_ = narrates_ ? raft::course::LessonRunner(document_.script().script)
+                               : raft::course::LessonRunner();
 }
 
 // ---- Pages ----
 
-void LessonPlayer::WithNarrator(const std::function<void()>& action) {
-    const bool was_playing = narrator_.playing();
+void LessonPlayer::WithLessonRunner(const std::function<void()>& action) {
+    const bool was_playing = lesson_runner_.playing();
     action();
-    // The narrator's look-ahead and rewind must not count as a seek.
-    if (!was_playing && narrator_.playing()) document_.feed().MarkInSync(document_.history());
-    if (narrator_.TakeClusterChanged()) document_.OnHistoryReplaced();
+    // The lesson runner's look-ahead and rewind must not count as a seek.
+    if (!was_playing && lesson_runner_.playing()) document_.feed().MarkInSync(document_.history());
+    if (lesson_runner_.TakeClusterChanged()) document_.OnHistoryReplaced();
     document_.ReportScriptProblem();
     document_.Sync();
-    if (narrator_.active() && narrator_.ended() && !HasClosingPage(document_.script().kind) &&
-        !is_scene_) {
-        narrator_ = raft::course::Narrator();
+    if (lesson_runner_.active() && lesson_runner_.ended() &&
+        !HasClosingPage(document_.script().kind) && !is_scene_) {
+        lesson_runner_ = raft::course::LessonRunner();
         document_.ReleaseScriptTimers(false);
     }
 }
 
 void LessonPlayer::Advance(raft::sim::Micros elapsed) {
-    WithNarrator([&] { narrator_.Advance(narrator_context(), elapsed); });
+    WithLessonRunner([&] { lesson_runner_.Advance(lesson_context(), elapsed); });
 }
 
 void LessonPlayer::NextPage() {
-    WithNarrator([&] { narrator_.Continue(narrator_context()); });
+    WithLessonRunner([&] { lesson_runner_.Continue(lesson_context()); });
 }
 
-void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
-    using Navigation = views::NarratorRequest::Kind;
+void LessonPlayer::TurnPage(const views::PageRequest& request) {
+    using Navigation = views::PageRequest::Kind;
     if (request.kind == Navigation::kNext && !ProtectsPages()) DiscardUndoneFuture();
-    WithNarrator([&] {
+    WithLessonRunner([&] {
         switch (request.kind) {
             case Navigation::kNext:
-                return narrator_.Continue(narrator_context());
+                return lesson_runner_.Continue(lesson_context());
             case Navigation::kBack:
-                return narrator_.GoBack(narrator_context());
+                return lesson_runner_.GoBack(lesson_context());
             case Navigation::kHint:
-                return narrator_.ShowHint();
+                return lesson_runner_.ShowHint();
             case Navigation::kShowSolution:
-                return narrator_.ShowSolution(narrator_context());
+                return lesson_runner_.ShowSolution(lesson_context());
             case Navigation::kRetry:
-                return narrator_.TryAgain(narrator_context());
+                return lesson_runner_.TryAgain(lesson_context());
             case Navigation::kShowWrongAnswer:
-                return narrator_.ShowWrongAnswer(narrator_context());
+                return lesson_runner_.ShowWrongAnswer(lesson_context());
             case Navigation::kBeginSideRun:
                 return;
         }
@@ -82,31 +82,31 @@ void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
 bool LessonPlayer::ReturnToPage(std::size_t number) {
     bool is_reached = false;
     EndScrubbing();
-    WithNarrator([&] { is_reached = narrator_.ReturnToPage(narrator_context(), number); });
+    WithLessonRunner([&] { is_reached = lesson_runner_.ReturnToPage(lesson_context(), number); });
     return is_reached;
 }
 
 void LessonPlayer::Answer(std::size_t choice) {
-    WithNarrator([&] { narrator_.Answer(narrator_context(), choice); });
+    WithLessonRunner([&] { lesson_runner_.Answer(lesson_context(), choice); });
 }
 
 Document::TaskMove LessonPlayer::MoveOfTask() {
-    if (!narrator_.active()) return {};
+    if (!lesson_runner_.active()) return {};
     return [this] {
         raft::sim::History& history = document_.history();
         const raft::sim::Position before = history.position();
-        WithNarrator([&] {
-            if (!history.PassToNextAction()) narrator_.Step(narrator_context());
+        WithLessonRunner([&] {
+            if (!history.PassToNextAction()) lesson_runner_.Step(lesson_context());
         });
-        return history.position() != before && narrator_.waits_for_action();
+        return history.position() != before && lesson_runner_.waits_for_action();
     };
 }
 
 void LessonPlayer::StepForward(raft::sim::StepSize size) {
-    if (narrator_.active()) {
+    if (lesson_runner_.active()) {
         // Outside a task, time passes only between pages.
-        if (!narrator_.waits_for_action()) return NextPage();
-        narrator_.SetRunning(false);
+        if (!lesson_runner_.waits_for_action()) return NextPage();
+        lesson_runner_.SetRunning(false);
     }
     document_.StepForward(size, MoveOfTask());
 }
@@ -116,30 +116,32 @@ void LessonPlayer::ContinueStep(raft::sim::Micros elapsed) {
 }
 
 void LessonPlayer::StepBack(raft::sim::StepSize size) {
-    if (!narrator_.active()) return document_.StepBack(size);
-    if (!narrator_.waits_for_action()) return TurnPage({views::NarratorRequest::Kind::kBack});
-    WithNarrator([&] {
-        narrator_.BeforeAct(narrator_context());
+    if (!lesson_runner_.active()) return document_.StepBack(size);
+    if (!lesson_runner_.waits_for_action()) return TurnPage({views::PageRequest::Kind::kBack});
+    WithLessonRunner([&] {
+        lesson_runner_.BeforeAct(lesson_context());
         document_.StepBack(size);
-        narrator_.AfterAct(narrator_context());
-        narrator_.SetRunning(false);
+        lesson_runner_.AfterAct(lesson_context());
+        lesson_runner_.SetRunning(false);
     });
 }
 
 bool LessonPlayer::AnswerByClick(const raft::course::Target& target) {
     bool is_answer = false;
     EndScrubbing();
-    if (narrator_.active()) {
-        WithNarrator([&] { is_answer = narrator_.AnswerByClick(narrator_context(), target); });
+    if (lesson_runner_.active()) {
+        WithLessonRunner(
+            [&] { is_answer = lesson_runner_.AnswerByClick(lesson_context(), target); });
     }
     return is_answer;
 }
 
 void LessonPlayer::CancelLookAhead() {
-    if (!narrator_.is_looking_ahead()) return;
-    if (narration().page > 0) return WithNarrator([&] { narrator_.GoBack(narrator_context()); });
+    if (!lesson_runner_.is_looking_ahead()) return;
+    if (narration().page > 0)
+        return WithLessonRunner([&] { lesson_runner_.GoBack(lesson_context()); });
     // There is no page to return to, so end the narration.
-    narrator_ = raft::course::Narrator();
+    lesson_runner_ = raft::course::LessonRunner();
 }
 
 // Returns the title that replaces a slide's in the side run that began at `start`.
@@ -154,7 +156,7 @@ static raft::LocalizedText SideRunTitle(const raft::sim::History& history,
 
 raft::course::Narration LessonPlayer::narration() const {
     const LoadedScript& script = document_.script();
-    raft::course::Narration narration = narrator_.CurrentNarration();
+    raft::course::Narration narration = lesson_runner_.CurrentNarration();
     narration.kind = script.kind;
     narration.lesson_number = script.lesson_number;
     narration.takeaway = script.takeaway;
@@ -166,9 +168,9 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.is_scene = is_scene_;
     narration.lesson_page = lesson_page_;
     narration.lesson_page_count = lesson_page_count_;
-    narration.task_has_actions = narrator_.HasTaskActions(document_.history());
-    narration.task_is_rewound = narrator_.RewoundAttempt(document_.history()) != nullptr;
-    narration.task_is_untouched = narrator_.IsAtTaskStart(document_.history());
+    narration.task_has_actions = lesson_runner_.HasTaskActions(document_.history());
+    narration.task_is_rewound = lesson_runner_.RewoundAttempt(document_.history()) != nullptr;
+    narration.task_is_untouched = lesson_runner_.IsAtTaskStart(document_.history());
     // Elsewhere, the number also keeps the label's row in place between two jumps.
     if (HasLessonLayout(script.kind) &&
         raft::course::ClusterCountAt(script.script, script.script.lines.size()) <= 1)
@@ -180,10 +182,10 @@ raft::course::Narration LessonPlayer::narration() const {
     }
     if (is_scene_ && narration.judged_answer.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged_answer = judged_answer_;
-    narration.in_side_run = has_origin() && !narrator_.active();
+    narration.in_side_run = has_origin() && !lesson_runner_.active();
     narration.allows_side_run =
         narration.allows_side_run && ProtectsPages() && !document_.cluster().is_read_only();
-    if (const auto start = narrator_.side_run_start()) {
+    if (const auto start = lesson_runner_.side_run_start()) {
         const bool is_slide = !HasLessonLayout(script.kind) && !narration.slide.title.empty();
         narration.slide = {};
         if (is_slide) narration.slide.title = SideRunTitle(document_.history(), *start);
@@ -199,12 +201,12 @@ raft::course::Narration LessonPlayer::narration() const {
 }
 
 bool LessonPlayer::InLesson() const {
-    return narrator_.active() && HasLessonLayout(document_.script().kind);
+    return lesson_runner_.active() && HasLessonLayout(document_.script().kind);
 }
 
 bool LessonPlayer::ProtectsPages() const {
-    return InLesson() ||
-           (narrator_.active() && (is_scene_ || !narrator_.CurrentNarration().slide.title.empty()));
+    return InLesson() || (lesson_runner_.active() &&
+                          (is_scene_ || !lesson_runner_.CurrentNarration().slide.title.empty()));
 }
 
 bool LessonPlayer::IsDemonstration() const {
@@ -215,30 +217,30 @@ bool LessonPlayer::IsDemonstration() const {
 
 PageScrubber& LessonPlayer::UpdatedScrubber() {
     scrubber_.Update(document_,
-                     InLesson() ? narrator_.WayToPage(document_.history()) : std::nullopt);
+                     InLesson() ? lesson_runner_.WayToPage(document_.history()) : std::nullopt);
     return scrubber_;
 }
 
 void LessonPlayer::Scrub(float fraction) {
-    if (narrator_.animation_end_position()) NextPage();
+    if (lesson_runner_.animation_end_position()) NextPage();
     UpdatedScrubber().Seek(fraction, document_.recent_events());
 }
 
 // ---- Side runs and scenes ----
 
 void LessonPlayer::FinishWayToSlide() {
-    if (!InLesson() && ProtectsPages() && narrator_.animation_end_position()) NextPage();
+    if (!InLesson() && ProtectsPages() && lesson_runner_.animation_end_position()) NextPage();
 }
 
 bool LessonPlayer::StopForSideRun() {
     bool has_page = false;
     FinishWayToSlide();
-    WithNarrator([&] { has_page = narrator_.StopForSideRun(narrator_context()); });
+    WithLessonRunner([&] { has_page = lesson_runner_.StopForSideRun(lesson_context()); });
     return has_page;
 }
 
 void LessonPlayer::CopyFrom(const LessonPlayer& other) {
-    narrator_ = other.narrator_;
+    lesson_runner_ = other.lesson_runner_;
     example_ = other.example_;
     judged_answer_ = other.judged_answer_;
     is_scene_ = other.is_scene_;
@@ -247,13 +249,13 @@ void LessonPlayer::CopyFrom(const LessonPlayer& other) {
 }
 
 void LessonPlayer::LeavePage() {
-    WithNarrator(
-        [&] { narrator_.LeavePage(narrator_context(), /*starts_branch=*/!IsDemonstration()); });
+    WithLessonRunner(
+        [&] { lesson_runner_.LeavePage(lesson_context(), /*starts_branch=*/!IsDemonstration()); });
     document_.SetNotice({});
 }
 
-bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
-    using Navigation = views::NarratorRequest::Kind;
+bool LessonPlayer::StepInSideRun(const views::PageRequest& request) {
+    using Navigation = views::PageRequest::Kind;
     if (!has_left_page()) return false;  // A scene without pages.
     if (request.kind != Navigation::kNext && request.kind != Navigation::kBack) return true;
     DiscardUndoneFuture();
@@ -262,20 +264,20 @@ bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
         return true;
     }
     const auto previous_stop = document_.PreviousStop(raft::sim::StepSize::kRound);
-    if (!previous_stop || previous_stop->position <= *narrator_.side_run_start()) return false;
+    if (!previous_stop || previous_stop->position <= *lesson_runner_.side_run_start()) return false;
     document_.StepBack(raft::sim::StepSize::kRound);
     return true;
 }
 
-bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
-    if (narrator_.ended()) return false;
+bool LessonPlayer::TurnScenePage(const views::PageRequest& request) {
+    if (lesson_runner_.ended()) return false;
     // What a scene does after its last text would be a page without any.
-    const raft::course::Narration page = narrator_.CurrentNarration();
-    if (request.kind == views::NarratorRequest::Kind::kNext && page.page == page.page_count &&
+    const raft::course::Narration page = lesson_runner_.CurrentNarration();
+    if (request.kind == views::PageRequest::Kind::kNext && page.page == page.page_count &&
         page.state == raft::course::Narration::State::kWaiting)
         return false;
     TurnPage(request);
-    return request.kind != views::NarratorRequest::Kind::kNext || !narrator_.ended();
+    return request.kind != views::PageRequest::Kind::kNext || !lesson_runner_.ended();
 }
 
 void LessonPlayer::MarkAsScene(const Scene& scene) {
@@ -287,11 +289,11 @@ void LessonPlayer::MarkAsScene(const Scene& scene) {
 }
 
 void LessonPlayer::ContinueAfterScene() {
-    if (InLesson()) WithNarrator([&] { narrator_.ContinueAfterScene(narrator_context()); });
+    if (InLesson()) WithLessonRunner([&] { lesson_runner_.ContinueAfterScene(lesson_context()); });
 }
 
 std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
-    std::optional<raft::sim::Script> taken = narrator_.TakeScene();
+    std::optional<raft::sim::Script> taken = lesson_runner_.TakeScene();
     if (!taken) return std::nullopt;
     raft::sim::Script& scene = *taken;
     // A scene continues the page's example, unless it brings a cluster of its own.
@@ -305,17 +307,17 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
     // Keep the names, the fields and what is visible, until the scene changes them.
     auto at = scene.lines.begin();
     for (const auto* const line :
-         LinesInForce(document_.script().script, narrator_.page_end_line())) {
+         LinesInForce(document_.script().script, lesson_runner_.page_end_line())) {
         if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
             at = scene.lines.insert(at, *line) + 1;
     }
     script.script = std::move(scene);
-    const raft::course::Narration question = narrator_.CurrentNarration();
+    const raft::course::Narration question = lesson_runner_.CurrentNarration();
     if (const auto& parts = question.visible_parts) {
         const Command show = raft::sim::Show{*parts};
         script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
     }
-    return Scene{std::move(script), example, narrator_.AnswerOfScene(), question.page,
+    return Scene{std::move(script), example, lesson_runner_.AnswerOfScene(), question.page,
                  question.page_count};
 }
 
@@ -327,13 +329,13 @@ raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const 
         if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
         if (command.Is<raft::sim::MakeCluster, raft::sim::Undo, raft::sim::Redo>())
             return _("Not available on this page.");
-        return narrator_.AllowsSideRun() ? raft::LocalizedText() : narration().WhyNoSideRun();
+        return lesson_runner_.AllowsSideRun() ? raft::LocalizedText() : narration().WhyNoSideRun();
     }
     if (command.Is<raft::sim::Redo>()) return _("Nothing to redo.");
     const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
                                  EffectOf(command) == raft::sim::CommandEffect::kJump;
     if (allowed_in_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>())
-        return narrator_.WhyTaskForbids(command);
+        return lesson_runner_.WhyTaskForbids(command);
     return _("A task cannot switch clusters or branches.");
 }
 
@@ -351,12 +353,12 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
         document_.undo_stack().IsRedoDiscarded(document_.history())) {
         // `OnHistoryReplaced` clears the stack, but this one fits the restored history.
         UndoStack steps = std::exchange(document_.undo_stack(), {});
-        steps.RestoreForRedo(narrator_context(), narrator_);
+        steps.RestoreForRedo(lesson_context(), lesson_runner_);
         document_.OnHistoryReplaced();
         document_.undo_stack() = std::move(steps);
     }
     const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
-    if (!is_question) narrator_.BeforeAct(narrator_context());
+    if (!is_question) lesson_runner_.BeforeAct(lesson_context());
     const auto branch = document_.runner().BranchAtScript(document_.history());
     return AfterCommand(command, branch, document_.undo_stack().Do(document_.history(), command));
 }
@@ -365,8 +367,8 @@ void LessonPlayer::DiscardUndoneFuture() {
     raft::sim::History& history = document_.history();
     const auto undone = document_.undo_stack().NextUndone(history);
     if (!undone) return;
-    document_.undo_stack().KeepForRedo(narrator_context(), narrator_);
-    narrator_.BeforeAct(narrator_context());
+    document_.undo_stack().KeepForRedo(lesson_context(), lesson_runner_);
+    lesson_runner_.BeforeAct(lesson_context());
     const raft::sim::Position position = history.position();
     if (undone->position != position) history.Go(*undone);
     const auto branch = document_.runner().BranchAtScript(history);
@@ -374,24 +376,24 @@ void LessonPlayer::DiscardUndoneFuture() {
     document_.runner().Follow(history, branch);
     document_.runner().IgnoreFailures(history.branch());
     if (undone->position != position) history.Go({history.branch(), position});
-    narrator_.AfterAct(narrator_context());
+    lesson_runner_.AfterAct(lesson_context());
     document_.Sync();
 }
 
-// Gives `narrator` the pages of the branch to which the user has switched. It stays as it is if
-// that branch has none, or if the history alone does not determine the pages of `script`.
-static void FindPagesOfBranch(const raft::sim::Script& script, raft::course::Narrator::Run run,
-                              raft::course::Narrator& narrator) {
+// Gives `lesson_runner` the pages of the branch to which the user has switched. It stays as it is
+// if that branch has none, or if the history alone does not determine the pages of `script`.
+static void FindPagesOfBranch(const raft::sim::Script& script, raft::course::LessonRunner::Run run,
+                              raft::course::LessonRunner& lesson_runner) {
     namespace sim = raft::sim;
-    if (!narrator.active() || raft::course::HasSeveralExamples(script) ||
+    if (!lesson_runner.active() || raft::course::HasSeveralExamples(script) ||
         std::ranges::any_of(script.lines,
                             &Command::Is<sim::ActionPrompt, sim::PlayAsServer, sim::Task>,
                             &sim::Script::Line::command))
         return;
-    raft::course::Narrator on_branch(script);
-    on_branch.SetAnswers(narrator.answers());
+    raft::course::LessonRunner on_branch(script);
+    on_branch.SetAnswers(lesson_runner.answers());
     on_branch.Resume(run);
-    if (on_branch.active()) narrator = std::move(on_branch);
+    if (on_branch.active()) lesson_runner = std::move(on_branch);
 }
 
 raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
@@ -399,15 +401,15 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
                                              raft::sim::Status status) {
     const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
     document_.runner().Follow(document_.history(), branch);
-    if (status.ok() && IsAction(command)) narrator_.KeepTaskAttempt(document_.history());
-    if (status.ok() && !is_question) narrator_.AfterAct(narrator_context());
+    if (status.ok() && IsAction(command)) lesson_runner_.KeepTaskAttempt(document_.history());
+    if (status.ok() && !is_question) lesson_runner_.AfterAct(lesson_context());
     if (!status.ok()) {
         document_.Sync();
         document_.ReportError(status.error());
         return status;
     }
     if (command.Is<raft::sim::SwitchBranch>())
-        FindPagesOfBranch(document_.script().script, narrator_context(), narrator_);
+        FindPagesOfBranch(document_.script().script, lesson_context(), lesson_runner_);
     document_.OnCommand(command);
     return raft::sim::Status::Ok();
 }

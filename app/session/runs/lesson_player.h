@@ -43,10 +43,10 @@ class LessonPlayer {
 
     // Advances the animation or the running task by `elapsed` microseconds of wall-clock time.
     void Advance(raft::sim::Micros elapsed);
-    void NextPage();  // See `Narrator::Continue`.
+    void NextPage();  // See `LessonRunner::Continue`.
     // Handles a page-navigation request, such as next, back or hint.
-    void TurnPage(const views::NarratorRequest& request);
-    // See `Narrator::ReturnToPage`.
+    void TurnPage(const views::PageRequest& request);
+    // See `LessonRunner::ReturnToPage`.
     bool ReturnToPage(std::size_t number);
     // Answers the current question with an index into `Narration::choices`.
     void Answer(std::size_t choice);
@@ -71,10 +71,10 @@ class LessonPlayer {
     // Whether the script is a scenario. Its texts are true only of the run as written, so most
     // actions go to a side run.
     [[nodiscard]] bool IsDemonstration() const;
-    [[nodiscard]] raft::course::Narrator& narrator() { return narrator_; }
-    [[nodiscard]] const raft::course::Narrator& narrator() const { return narrator_; }
-    // The first argument of the narrator's methods.
-    [[nodiscard]] raft::course::Narrator::Run narrator_context() {
+    [[nodiscard]] raft::course::LessonRunner& lesson_runner() { return lesson_runner_; }
+    [[nodiscard]] const raft::course::LessonRunner& lesson_runner() const { return lesson_runner_; }
+    // The first argument of the lesson runner's methods.
+    [[nodiscard]] raft::course::LessonRunner::Run lesson_context() {
         return {document_.history(), document_.runner()};
     }
 
@@ -98,20 +98,21 @@ class LessonPlayer {
     };
     // Returns the scene that the last answer has triggered, once.
     [[nodiscard]] std::optional<Scene> TakeScene();
-    void ContinueAfterScene();  // See the method of `Narrator`.
+    void ContinueAfterScene();  // See the method of `LessonRunner`.
     // Call before the script of `scene` begins.
     void MarkAsScene(const Scene& scene);
     // A slide that is still moving already has the next one's title, so a what-if starts there.
     void FinishWayToSlide();
-    // A side run begins with these three, the last two on the copy. See the methods of `Narrator`.
+    // A side run begins with these three, the last two on the copy. See the methods of
+    // `LessonRunner`.
     bool StopForSideRun();
     void CopyFrom(const LessonPlayer& other);
     void LeavePage();
     // Next and Back step by rounds in a side run, and turn the pages of a scene. Both
     // return false if `request` leads out of that run.
-    bool StepInSideRun(const views::NarratorRequest& request);
-    bool TurnScenePage(const views::NarratorRequest& request);
-    [[nodiscard]] bool has_left_page() const { return narrator_.side_run_start().has_value(); }
+    bool StepInSideRun(const views::PageRequest& request);
+    bool TurnScenePage(const views::PageRequest& request);
+    [[nodiscard]] bool has_left_page() const { return lesson_runner_.side_run_start().has_value(); }
     // Whether this run is a scene, or has left one.
     [[nodiscard]] bool is_scene() const { return is_scene_; }
     // Whether this run is a side run or a scene.
@@ -125,7 +126,7 @@ class LessonPlayer {
     raft::sim::Status Do(const raft::sim::Command& command);
     // Call before the user plays, steps or seeks, so that an undone action is not replayed.
     void DiscardUndoneFuture();
-    // Updates the runner, the narrator and the document after a command ended with `status`.
+    // Updates the runner, the lesson runner and the document after a command ended with `status`.
     // `branch` is what `ScriptRunner::BranchAtScript` returned before the command.
     raft::sim::Status AfterCommand(const raft::sim::Command& command,
                                    std::optional<raft::sim::BranchId> branch,
@@ -134,11 +135,12 @@ class LessonPlayer {
   private:
     // Empty without narration, when the script makes the moves.
     [[nodiscard]] Document::TaskMove MoveOfTask();
-    // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
-    void WithNarrator(const std::function<void()>& action);
+    // Runs `action`, which uses the lesson runner, and keeps the lesson runner's look-ahead off the
+    // screen.
+    void WithLessonRunner(const std::function<void()>& action);
 
     Document& document_;
-    raft::course::Narrator narrator_{};
+    raft::course::LessonRunner lesson_runner_{};
     PageScrubber scrubber_{};
     std::optional<raft::course::Example> example_{};
     bool narrates_ = false;

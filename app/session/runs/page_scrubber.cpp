@@ -7,7 +7,7 @@
 namespace app::session {
 
 void PageScrubber::Update(const Document& document,
-                          const std::optional<raft::course::Narrator::Way>& way) {
+                          const std::optional<raft::course::LessonRunner::Way>& way) {
     const raft::sim::History& history = document.history();
     const std::array<std::uint64_t, 3> version{document.id(), history.restart_count(),
                                                history.change_count()};

@@ -16,8 +16,10 @@ namespace app::session {
 // Seeks in a copy of the history, so that scrubbing cannot change the lesson, or what is saved.
 class PageScrubber {
   public:
-    // Follows `way`, which is `Narrator::WayToPage` for `document`. Cheap unless that has changed.
-    void Update(const Document& document, const std::optional<raft::course::Narrator::Way>& way);
+    // Follows `way`, which is `LessonRunner::WayToPage` for `document`. Cheap unless that has
+    // changed.
+    void Update(const Document& document,
+                const std::optional<raft::course::LessonRunner::Way>& way);
     // Shows the run at `fraction` of the way, in [0, 1]. At 1, that is the page itself.
     // `recent_events` is the page's. Does nothing if there is no way.
     void Seek(float fraction, const raft::sim::RecentEvents& recent_events);
@@ -32,7 +34,7 @@ class PageScrubber {
     [[nodiscard]] render::views::ScrubberState StateAt(const raft::sim::Position& position) const;
 
   private:
-    std::optional<raft::course::Narrator::Way> way_{};
+    std::optional<raft::course::LessonRunner::Way> way_{};
     std::array<std::uint64_t, 3> version_{};       // Identifies the document and its branches.
     std::optional<raft::sim::History> history_{};  // Set if there is a way.
     raft::sim::RecentEvents recent_events_{};

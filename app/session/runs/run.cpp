@@ -46,7 +46,7 @@ void Run::Begin(LoadedScript script, bool same_id) {
     }
     if (const auto fault = FirstFaultOf(document_.script()); fault && lesson_.narrates()) {
         // Instead of pages, the whole trace is replayed, so that the timeline shows what follows.
-        lesson_.narrator() = {};
+        lesson_.lesson_runner() = {};
         jobs_.Append([this] { return document_.ReplaySlice(); });
         return jobs_.AppendAction([this, fault] {
             (void)history().Do(*fault);
@@ -54,7 +54,7 @@ void Run::Begin(LoadedScript script, bool same_id) {
             document_.Sync();
         });
     }
-    if (lesson_.narrator().active()) {
+    if (lesson_.lesson_runner().active()) {
         document_.Pause();
         return lesson_.NextPage();
     }
@@ -106,19 +106,19 @@ void Run::Advance(raft::sim::Micros elapsed) {
     constexpr raft::sim::Micros kStepFrameMax = raft::sim::StepAnimation::kDuration / 4;
     if (document_.is_stepping()) return lesson_.ContinueStep(std::min(elapsed, kStepFrameMax));
     if (playing()) lesson_.DiscardUndoneFuture();
-    if (lesson_.narrator().active()) return lesson_.Advance(elapsed);
+    if (lesson_.lesson_runner().active()) return lesson_.Advance(elapsed);
     document_.Advance(elapsed);
     if (document_.ignores_script_pauses()) jobs_.Finish();
 }
 
 bool Run::playing() const {
-    return lesson_.narrator().active() ? lesson_.narrator().playing()
-                                       : document_.playback().playing();
+    return lesson_.lesson_runner().active() ? lesson_.lesson_runner().playing()
+                                            : document_.playback().playing();
 }
 
 raft::sim::Speed Run::speed() const {
-    if (!lesson_.narrator().active()) return document_.speed();
-    return raft::course::Narrator::kAnimationMicrosPerRealMs;
+    if (!lesson_.lesson_runner().active()) return document_.speed();
+    return raft::course::LessonRunner::kAnimationMicrosPerRealMs;
 }
 
 // ---- Runs that start from this one ----
@@ -133,8 +133,8 @@ std::unique_ptr<Run> Run::MakeSideRun() {
         side_run->document_.feed().HideCommands({requests.empty() ? 0 : requests.back().id});
     }
     // If the side run began on the way to the next page, that way starts over on return.
-    if (lesson_.narrator().animation_end_position())
-        lesson_.TurnPage({views::NarratorRequest::Kind::kBack});
+    if (lesson_.lesson_runner().animation_end_position())
+        lesson_.TurnPage({views::PageRequest::Kind::kBack});
     return side_run;
 }
 
@@ -186,7 +186,7 @@ Revision Run::revision() const {
             .end_position = history().branches()[history().branch()].end_position,
             .history_change_count = history().change_count(),
             .page = narration().page,
-            .answer_count = lesson_.narrator().answers().size(),
+            .answer_count = lesson_.lesson_runner().answers().size(),
             .user_change_count = document_.change_count()};
 }
 

@@ -207,7 +207,7 @@ AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
 }
 
 std::size_t SettingsLineCount(Run& run) {
-    const std::size_t line = run.lesson().narrator().page_end_line();
+    const std::size_t line = run.lesson().lesson_runner().page_end_line();
     if (line > 0 && (HasLessonLayout(run.script().kind) || !run.narration().slide.title.empty()))
         return line;
     const auto& lines = run.script().script.lines;
@@ -234,11 +234,12 @@ render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language langua
 AnnotationLines AnnotationsHere(Run& run) {
     const raft::sim::Script& script = run.script().script;
     const raft::sim::History& history = run.history();
-    const raft::course::Narrator& narrator = run.lesson().narrator();
+    const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();
     AnnotationLines found;
     if (run.playing() || run.lesson().has_left_page()) return found;
-    if (narrator.active()) {
-        for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i) {
+    if (lesson_runner.active()) {
+        for (std::size_t i = lesson_runner.page_start_line(); i < lesson_runner.page_end_line();
+             ++i) {
             if (script.lines[i].command.Is<raft::sim::Annotation>())
                 found.push_back(&script.lines[i]);
         }

@@ -15,7 +15,7 @@ namespace app::session {
 
 namespace {
 
-using raft::course::Narrator;
+using raft::course::LessonRunner;
 using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::Command;
@@ -55,7 +55,7 @@ bool HasDependents(const History& history, BranchId id) {
 struct UndoStack::KeptRun {
     History history;
     raft::sim::ScriptRunner runner;
-    Narrator narrator;
+    LessonRunner lesson_runner;
     std::vector<UndoStep> undo_steps;
     std::vector<UndoStep> redo_steps;
 };
@@ -121,10 +121,10 @@ std::optional<HistoryCursor> UndoStack::NextUndone(const History& history) const
     return next == redo_steps_.rend() ? std::nullopt : std::optional(next->cursor_before);
 }
 
-void UndoStack::KeepForRedo(Narrator::Run run, const Narrator& narrator) {
+void UndoStack::KeepForRedo(LessonRunner::Run run, const LessonRunner& lesson_runner) {
     if (kept_run_ != nullptr) return;
     kept_run_ = std::make_shared<const KeptRun>(
-        KeptRun{run.history, run.runner, narrator, undo_steps_, redo_steps_});
+        KeptRun{run.history, run.runner, lesson_runner, undo_steps_, redo_steps_});
 }
 
 bool UndoStack::IsRedoDiscarded(const History& history) const {
@@ -132,15 +132,15 @@ bool UndoStack::IsRedoDiscarded(const History& history) const {
            cluster_generation_ == history.restart_count();
 }
 
-void UndoStack::RestoreForRedo(Narrator::Run run, Narrator& narrator) {
+void UndoStack::RestoreForRedo(LessonRunner::Run run, LessonRunner& lesson_runner) {
     const std::shared_ptr<const KeptRun> kept = std::exchange(kept_run_, nullptr);
     const std::size_t undone_count = redo_steps_.size();
     run.history.ReplaceWith(kept->history);
     run.runner = kept->runner;
-    // An inactive narrator has no page to return to, and its side run may have ended since.
-    if (kept->narrator.active()) {
-        const Narrator replaced = std::exchange(narrator, kept->narrator);
-        narrator.SetAnswers(replaced.answers());
+    // An inactive lesson runner has no page to return to, and its side run may have ended since.
+    if (kept->lesson_runner.active()) {
+        const LessonRunner replaced = std::exchange(lesson_runner, kept->lesson_runner);
+        lesson_runner.SetAnswers(replaced.answers());
     }
     cluster_generation_ = run.history.restart_count();
     undo_steps_ = kept->undo_steps;

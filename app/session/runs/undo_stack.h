@@ -42,14 +42,16 @@ class UndoStack {
     [[nodiscard]] std::optional<raft::sim::HistoryCursor> NextUndone(
         const raft::sim::History& history) const;
     // Copies the run for `RestoreForRedo`, unless an earlier copy has all the undone actions.
-    void KeepForRedo(raft::course::Narrator::Run run, const raft::course::Narrator& narrator);
+    void KeepForRedo(raft::course::LessonRunner::Run run,
+                     const raft::course::LessonRunner& lesson_runner);
     // Removes the undone actions from the cursor's future. REQUIRES: `KeepForRedo` was called, and
     // the cursor is at `NextUndone(history)`.
     void DiscardUndoneFuture(raft::sim::History& history);
     // Whether the next step to redo was removed in that way, so `RestoreForRedo` must come first.
     [[nodiscard]] bool IsRedoDiscarded(const raft::sim::History& history) const;
     // Replaces the run by the copy, with as many steps undone as now. REQUIRES: `IsRedoDiscarded`.
-    void RestoreForRedo(raft::course::Narrator::Run run, raft::course::Narrator& narrator);
+    void RestoreForRedo(raft::course::LessonRunner::Run run,
+                        raft::course::LessonRunner& lesson_runner);
     void Clear() { *this = UndoStack(); }
     // Call when `History::restart_count()` has changed although the cluster is the same.
     void FollowRestartCount(std::uint64_t from, std::uint64_t to) {

@@ -164,7 +164,8 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
         address = address.starts_with(kStoryPrefix) ? address + "&" + rules.substr(1) : rules;
     const std::size_t page = CurrentStop(run).page;
     if (page == 0 || address.starts_with("#open=")) return address;
-    return address + "&page=" + (run.lesson().narrator().ended() ? "end" : std::to_string(page));
+    return address +
+           "&page=" + (run.lesson().lesson_runner().ended() ? "end" : std::to_string(page));
 }
 
 }  // namespace app::session

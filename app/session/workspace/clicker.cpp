@@ -19,13 +19,13 @@ bool ClickToNextPage(Workspace& workspace, const Link& link) {
     std::size_t last_page = narration.page_count + (HasClosingPage(narration.kind) ? 1 : 0);
     if (link.until_page > 0) last_page = std::min(last_page, link.until_page);
     const ClickerStop current_stop = CurrentStop(workspace.saved_run());
-    const bool at_end = workspace.saved_run().lesson().narrator().ended() ||
+    const bool at_end = workspace.saved_run().lesson().lesson_runner().ended() ||
                         current_stop.page >= last_page ||
                         (link.until_time && current_stop.at >= *link.until_time);
     const bool busy = workspace.run().lesson().is_scene() || !narration.feedback.empty() ||
                       narration.state == Narration::State::kAnimating;
     if (at_end && !busy) return false;
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kNext});
     return true;
 }
 
@@ -67,9 +67,9 @@ bool ClickToNextRound(Workspace& workspace, const Link& link, const ClickerStop&
 }  // namespace
 
 ClickerStop CurrentStop(const Run& run) {
-    const raft::course::Narrator& narrator = run.lesson().narrator();
-    return {narrator.active() || run.lesson().has_left_page()
-                ? run.narration().page + (narrator.ended() ? 1 : 0)
+    const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();
+    return {lesson_runner.active() || run.lesson().has_left_page()
+                ? run.narration().page + (lesson_runner.ended() ? 1 : 0)
                 : 0,
             run.history().now(), run.history().position().move_count()};
 }
@@ -77,29 +77,29 @@ ClickerStop CurrentStop(const Run& run) {
 bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& start) {
     workspace.FinishWork();
     const LessonPlayer& lesson = workspace.run().lesson();
-    return lesson.narrator().active() || lesson.is_scene()
+    return lesson.lesson_runner().active() || lesson.is_scene()
                ? ClickToNextPage(workspace, link)
                : ClickToNextRound(workspace, link, start);
 }
 
 bool ClickBack(Workspace& workspace, const ClickerStop& start) {
-    using Navigation = views::NarratorRequest::Kind;
+    using Navigation = views::PageRequest::Kind;
     workspace.FinishWork();
     const Narration narration = workspace.run().narration();
     if (workspace.run().lesson().is_scene()) {
         workspace.Apply(narration.can_go_back
-                            ? views::SessionIntent(views::NarratorRequest{Navigation::kBack})
+                            ? views::SessionIntent(views::PageRequest{Navigation::kBack})
                             : views::Return{});
         return true;
     }
     Run& run = workspace.run();
-    if (run.lesson().narrator().active()) {
+    if (run.lesson().lesson_runner().active()) {
         const bool busy =
             narration.state == Narration::State::kAnimating || !narration.feedback.empty();
         if (!narration.can_go_back ||
             (!busy && CurrentStop(workspace.saved_run()).page <= start.page))
             return false;
-        workspace.Apply(views::NarratorRequest{Navigation::kBack});
+        workspace.Apply(views::PageRequest{Navigation::kBack});
         return true;
     }
     raft::sim::History& history = run.history();

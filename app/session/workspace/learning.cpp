@@ -51,20 +51,21 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     raft::course::StudentProgress& progress = ui.progress;
     const LoadedScript& script = run.script();
     const std::string& id = script.path_or_id;
-    const raft::course::Narrator& narrator = run.lesson().narrator();
+    const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();
     const bool is_builtin = FindScenario(id).has_value();
-    if (script.kind == RunKind::kLecture && is_builtin && narrator.active() &&
+    if (script.kind == RunKind::kLecture && is_builtin && lesson_runner.active() &&
         run.narration().page == run.narration().page_count &&
         progress.completed_ids.insert(id).second)
         progress.Tick();
-    if (!RecordsAnswers(script.kind) || !narrator.active()) return;
+    if (!RecordsAnswers(script.kind) || !lesson_runner.active()) return;
     const std::string subject = id.starts_with(kPracticePrefix)
                                     ? std::string(kPracticePrefix) + KindIn(id)
                                 : is_builtin ? id
                                              : "";
-    const bool has_new_answer = ui.recorded_answer_count < narrator.answers().size();
-    while (ui.recorded_answer_count < narrator.answers().size()) {
-        progress.Record(subject, TextHashOf(script), narrator.answers()[ui.recorded_answer_count++],
+    const bool has_new_answer = ui.recorded_answer_count < lesson_runner.answers().size();
+    while (ui.recorded_answer_count < lesson_runner.answers().size()) {
+        progress.Record(subject, TextHashOf(script),
+                        lesson_runner.answers()[ui.recorded_answer_count++],
                         script.taught_in_lesson);
     }
     // Only an answer or turning a page counts. Opening a link, or a tab that has fallen behind,
@@ -73,14 +74,14 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     const auto previous_page = std::exchange(ui.session_view_state.Of<NotedPage>().number, page);
     if (previous_page.value_or(page) == page && !has_new_answer) return;
     const std::uint64_t time = progress.Tick();
-    if (is_builtin && narrator.ended()) progress.completed_ids.insert(id);
+    if (is_builtin && lesson_runner.ended()) progress.completed_ids.insert(id);
     if (script.kind == RunKind::kExercise) return;
     // The course continues where the student left it to look up a term.
     const Run* const origin = workspace.script_origin();
     const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
                               (origin == nullptr || !RecordsAnswers(origin->script().kind));
     progress.MergePlace(TextHashOf(script),
-                        {time, is_in_course ? id : "", narrator.ended() ? 0 : page});
+                        {time, is_in_course ? id : "", lesson_runner.ended() ? 0 : page});
 }
 
 void NoteJump(views::UiState& ui) {
@@ -132,7 +133,7 @@ std::string LinkToLine(const std::string& id, int line) {
         if (narration.state == State::kEnded || narration.state == State::kInactive)
             return "#" + id;
         if (narration.state != State::kAnimating &&
-            run.lesson().narrator().page_end_line() > lines_before)
+            run.lesson().lesson_runner().page_end_line() > lines_before)
             return "#" + id + "&page=" + std::to_string(narration.page);
         run.lesson().NextPage();
     }

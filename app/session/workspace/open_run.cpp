@@ -57,7 +57,7 @@ void KeepChanges(OpenRun& open, Autosaves& autosaves) {
 
 void NoteSave(OpenRun& open, SavedFile file, Autosaves& autosaves) {
     // A page stays part of its script, and is resumed as such.
-    if (!open.run->lesson().narrator().active()) open.run->document().MarkAsOwn();
+    if (!open.run->lesson().lesson_runner().active()) open.run->document().MarkAsOwn();
     FollowCluster(open);
     open.file = std::move(file);
     if (IsAutosaved(*open.run)) QueueAutosave(open, /*is_in_file=*/true, autosaves);

@@ -138,15 +138,15 @@ static void ReplayLinkAction(Run& run, const std::string& action,
     }
 }
 
-// Pauses and clears the undo stack. `after_actions` ("after=") also re-anchors the narrator or,
-// without narration, abandons the rest of the script.
+// Pauses and clears the undo stack. `after_actions` ("after=") also re-anchors the lesson runner
+// or, without narration, abandons the rest of the script.
 static void PauseAtTarget(Run& run, bool after_actions) {
-    if (after_actions && run.lesson().narrator().active()) {
-        run.lesson().narrator().AnchorToCurrentState(run.lesson().narrator_context());
+    if (after_actions && run.lesson().lesson_runner().active()) {
+        run.lesson().lesson_runner().AnchorToCurrentState(run.lesson().lesson_context());
     } else if (after_actions) {
         run.document().runner().Abandon(run.history().branch());
     }
-    run.lesson().narrator().SetRunning(false);
+    run.lesson().lesson_runner().SetRunning(false);
     run.document().Pause();
     run.document().undo_stack().Clear();
     run.document().Sync();
@@ -198,7 +198,7 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
     Run& run = *opening.next.run;
     const std::uint64_t text_hash = TextHashOf(script);
     run.Begin(std::move(script));
-    run.lesson().narrator().SetAnswers(progress.AnswersTo(text_hash));
+    run.lesson().lesson_runner().SetAnswers(progress.AnswersTo(text_hash));
     prepare(run.jobs());
     if (const std::size_t left_at = progress.PageOf(text_hash);
         stops_at_page && link.page == 0 && left_at > 1) {
@@ -272,13 +272,13 @@ bool ReachesSameState(const Run& run, const Result<Workspace>& reopened) {
 
 // The number that the current page has for a reader who takes no actions; 0: no page is shown.
 std::size_t PageIn(const Run& run, const LoadedScript& script) {
-    const raft::course::Narration narration = run.lesson().narrator().CurrentNarration();
+    const raft::course::Narration narration = run.lesson().lesson_runner().CurrentNarration();
     if (narration.state == raft::course::Narration::State::kEnded) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
         const auto reopened =
             WorkspaceAt({.page = page, .in_side_run = narration.in_side_run}, script);
-        return reopened.ok() && reopened.value().run().lesson().narrator().page_end_line() ==
-                                    run.lesson().narrator().page_end_line();
+        return reopened.ok() && reopened.value().run().lesson().lesson_runner().page_end_line() ==
+                                    run.lesson().lesson_runner().page_end_line();
     };
     if (narration.page == 0 || waits_at(narration.page)) return narration.page;
     // A user who went back and acted differently may have seen a page twice or skipped one.
@@ -289,7 +289,7 @@ std::size_t PageIn(const Run& run, const LoadedScript& script) {
 
 // Completes `link` so that it reaches the state of `run` through `script`; nullopt if it cannot.
 std::optional<Link> LinkFrom(const Run& run, Link link, const LoadedScript& script) {
-    const raft::course::Narration narration = run.lesson().narrator().CurrentNarration();
+    const raft::course::Narration narration = run.lesson().lesson_runner().CurrentNarration();
     link.page = PageIn(run, script);
     link.in_side_run = link.page > 0 && narration.in_side_run;
     if (link.page > 0 && ReachesSameState(run, WorkspaceAt(link, script))) return link;
@@ -336,7 +336,7 @@ std::optional<Link> LinkFrom(const Run& run, Link link, const LoadedScript& scri
 Result<Link> LinkToCurrentState(Run& run) {
     using State = raft::course::Narration::State;
     // Between two pages, link to the next one.
-    if (run.lesson().narrator().CurrentNarration().state == State::kAnimating)
+    if (run.lesson().lesson_runner().CurrentNarration().state == State::kAnimating)
         run.lesson().NextPage();
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;

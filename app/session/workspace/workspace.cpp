@@ -62,7 +62,7 @@ void Workspace::Show(OpenRun next, Placement placement) {
     LeaveRun();
     next.run->document().CopySpeedFrom(run().document());
     run().document().Pause();
-    run().lesson().narrator().SetRunning(false);
+    run().lesson().lesson_runner().SetRunning(false);
     const bool has_room = !IsScript(next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
     if (placement != Placement::kOnTop || !has_room) {
         opening_.reset();
@@ -113,7 +113,7 @@ void Workspace::Return() {
     if (run().lesson().is_scene() && !run().lesson().has_left_page() &&
         run().script().kind != RunKind::kCounterexample &&
         run().cluster().last_event() != below.cluster().last_event())
-        below.lesson().narrator().MarkReturn();
+        below.lesson().lesson_runner().MarkReturn();
     CloseFrom(stack_.size() - 1);
 }
 

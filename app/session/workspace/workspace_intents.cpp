@@ -31,14 +31,14 @@ raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
 struct Workspace::IntentHandler {
     using Command = raft::sim::Command;
     using GoTo = raft::sim::GoTo;
-    using Navigation = views::NarratorRequest::Kind;
+    using Navigation = views::PageRequest::Kind;
 
     Workspace& workspace;
     Run& run = workspace.run();  // When the intent arrived.
     Document& document = run.document();
     LessonPlayer& lesson = run.lesson();
 
-    [[nodiscard]] bool narrating() const { return lesson.narrator().active(); }
+    [[nodiscard]] bool narrating() const { return lesson.lesson_runner().active(); }
 
     // ---- Commands ----
 
@@ -47,14 +47,15 @@ struct Workspace::IntentHandler {
     }
     void operator()(const Command& command) const {
         if (KindOf(command) == raft::sim::CommandKind::kQuestion) return Execute(command);
-        if (command.Is<raft::sim::Undo>() && lesson.narrator().HasTaskActions(run.history()))
+        if (command.Is<raft::sim::Undo>() && lesson.lesson_runner().HasTaskActions(run.history()))
             return run.jobs().UndoInTask();
         const bool is_redo = command.Is<raft::sim::Redo>();
-        if (const auto* attempt = lesson.narrator().RewoundAttempt(run.history());
+        if (const auto* attempt = lesson.lesson_runner().RewoundAttempt(run.history());
             is_redo && attempt != nullptr)
             return run.jobs().ReplayTask(attempt->commands);
         lesson.FinishWayToSlide();
-        if (lesson.narrator().IsRequestedAction(command, run.cluster())) return lesson.NextPage();
+        if (lesson.lesson_runner().IsRequestedAction(command, run.cluster()))
+            return lesson.NextPage();
         if (auto error = lesson.RejectionReason(command); !error.empty())
             return document.ReportError(std::move(error));
         if (command.Is<raft::sim::MakeCluster>())
@@ -77,7 +78,7 @@ struct Workspace::IntentHandler {
     // option, with which the reader may want to watch the rest of the script.
     [[nodiscard]] bool LeavesDemonstration(const Command& command) const {
         return IsAction(command) && !command.Is<raft::sim::SetBug, raft::sim::SetOption>() &&
-               lesson.IsDemonstration() && lesson.narrator().AllowsSideRun() &&
+               lesson.IsDemonstration() && lesson.lesson_runner().AllowsSideRun() &&
                !lesson.narration().is_invitation;
     }
 
@@ -124,7 +125,8 @@ struct Workspace::IntentHandler {
 
     void operator()(views::Play /*intent*/) const {
         // Play runs a slide's cluster.
-        if (!lesson.InLesson() && lesson.ProtectsPages() && lesson.narrator().AllowsSideRun()) {
+        if (!lesson.InLesson() && lesson.ProtectsPages() &&
+            lesson.lesson_runner().AllowsSideRun()) {
             workspace.Push(run.MakeSideRun());
             return workspace.run().document().Play();
         }
@@ -132,10 +134,10 @@ struct Workspace::IntentHandler {
         if (lesson.activity() == Activity::kOnCaption &&
             lesson.narration().state == raft::course::Narration::State::kWaiting)
             lesson.TurnPage({Navigation::kNext});
-        narrating() ? lesson.narrator().SetRunning(true) : document.Play();
+        narrating() ? lesson.lesson_runner().SetRunning(true) : document.Play();
     }
     void operator()(views::Pause /*intent*/) const {
-        narrating() ? lesson.narrator().SetRunning(false) : document.Pause();
+        narrating() ? lesson.lesson_runner().SetRunning(false) : document.Pause();
     }
     void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
     void operator()(const views::SetSpeed& set) const {
@@ -184,7 +186,7 @@ struct Workspace::IntentHandler {
 
     // ---- Lessons ----
 
-    void operator()(const views::NarratorRequest& request) const {
+    void operator()(const views::PageRequest& request) const {
         if (request.kind == Navigation::kBeginSideRun)
             return static_cast<void>(workspace.Push(run.MakeSideRun()));
         if (lesson.activity() == Activity::kInSideRun) {
@@ -233,7 +235,7 @@ void Workspace::Apply(const views::SessionIntent& intent) {
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
     const bool is_immediate =
-        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ResumeRun,
+        IsOneOf<views::PageRequest, views::GoToSlide, views::Return, views::ResumeRun,
                 views::OpenScenario, views::Restart, views::Quit, views::ResolveDamagedFile,
                 views::CancelJob, views::WatchRun>(intent);
     if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);

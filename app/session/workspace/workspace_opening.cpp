@@ -85,7 +85,7 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     if (!RecordsAnswers(script.kind)) {
         if (page > 0) next.run->jobs().ResumeAt(page);
     } else if (const std::size_t left_at = progress.PageOf(TextHashOf(script)); left_at > 1) {
-        next.run->lesson().narrator().SetAnswers(progress.AnswersTo(TextHashOf(script)));
+        next.run->lesson().lesson_runner().SetAnswers(progress.AnswersTo(TextHashOf(script)));
         next.run->jobs().ResumeAt(left_at);
     }
     Load(std::move(next), placement);
@@ -149,9 +149,9 @@ const std::string& Workspace::watched_path() const {
 
 // Returns the page at which `next`, a new version of the script of `old`, is to open; 0 for none.
 static std::size_t SamePageIn(const Run& next, const Run& old) {
-    const raft::course::Narrator& narrator = old.lesson().narrator();
-    if (!narrator.active() || narrator.ended())
-        return raft::course::Narrator(old.script().script).active() ? kLinkLastPage : 0;
+    const raft::course::LessonRunner& lesson_runner = old.lesson().lesson_runner();
+    if (!lesson_runner.active() || lesson_runner.ended())
+        return raft::course::LessonRunner(old.script().script).active() ? kLinkLastPage : 0;
     // Beyond its last page, a lecture would no longer be presented.
     return std::min(old.narration().page, next.narration().page_count);
 }

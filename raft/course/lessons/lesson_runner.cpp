@@ -45,7 +45,7 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 // ---- Finding pages ----
 
-Narrator::Narrator(sim::Script script) : script_(std::move(script)) {
+LessonRunner::LessonRunner(sim::Script script) : script_(std::move(script)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
         const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
@@ -58,8 +58,8 @@ Narrator::Narrator(sim::Script script) : script_(std::move(script)) {
     if (std::ranges::any_of(script_.lines, generates_pages)) CountGeneratedPages();
 }
 
-void Narrator::CountGeneratedPages() {
-    Narrator copy = *this;
+void LessonRunner::CountGeneratedPages() {
+    LessonRunner copy = *this;
     sim::History history;
     sim::ScriptRunner runner(script_);
     // A script that takes long to simulate must not delay its first page. Its count grows later.
@@ -69,7 +69,7 @@ void Narrator::CountGeneratedPages() {
     generated_page_counts_ = std::move(copy.generated_page_counts_);
 }
 
-std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
+std::optional<LessonRunner::Page> LessonRunner::PageAt(std::size_t line) {
     const sim::Script::Line& executed_line = script_.lines[line];
     Page page{.end_line = line + 1};
     const sim::Say* const own_say = SayIn(executed_line);
@@ -118,7 +118,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     return page;
 }
 
-void Narrator::Resume(Run run) {
+void LessonRunner::Resume(Run run) {
     auto& [history, runner] = run;
     const auto& lines = script_.lines;
     const auto executed = std::span(lines).first(
@@ -134,7 +134,7 @@ void Narrator::Resume(Run run) {
     page_count_ = pages_.size();
     if (pages_.empty()) return;
     page_count_ +=
-        Narrator(sim::Script{.lines = {lines.begin() + std::ssize(executed), lines.end()}})
+        LessonRunner(sim::Script{.lines = {lines.begin() + std::ssize(executed), lines.end()}})
             .page_count_;
     while (page_index_ + 1 < pages_.size() &&
            pages_[page_index_ + 1].cursor.position <= history.position())
@@ -154,7 +154,7 @@ void Narrator::Resume(Run run) {
     }
 }
 
-struct Narrator::LookAheadState {
+struct LessonRunner::LookAheadState {
     sim::HistoryCursor start_cursor{};
     PaceRecorder pace;
     bool skips_animation = false;  // The page will be reached without animation.
@@ -176,7 +176,7 @@ struct Narrator::LookAheadState {
     void Take(const std::vector<sim::Event>& events);
 };
 
-void Narrator::LookAheadState::Take(const std::vector<sim::Event>& events) {
+void LessonRunner::LookAheadState::Take(const std::vector<sim::Event>& events) {
     if (!played_server) {
         // Skip the animation if the student has already waited for the simulation.
         skips_animation = skips_animation || slice_count >= kSlicesPerCall;
@@ -192,7 +192,7 @@ void Narrator::LookAheadState::Take(const std::vector<sim::Event>& events) {
     }
 }
 
-void Narrator::RunAhead(Run run) {
+void LessonRunner::RunAhead(Run run) {
     sim::History& history = run.history;
     if (!Is<LookingAhead>()) {
         // Before the first text there is nothing to see yet.
@@ -231,7 +231,7 @@ void Narrator::RunAhead(Run run) {
     state_ = std::move(animation);
 }
 
-std::optional<std::size_t> Narrator::LookAhead(Run run, LookAheadState& look_ahead) {
+std::optional<std::size_t> LessonRunner::LookAhead(Run run, LookAheadState& look_ahead) {
     using End = sim::ScriptRunner::Stop;
     auto& [history, runner] = run;
     End stop = runner.RunSlice(history, true);
@@ -281,7 +281,7 @@ std::optional<std::size_t> Narrator::LookAhead(Run run, LookAheadState& look_ahe
     return pages_.size() - 1;
 }
 
-std::optional<std::size_t> Narrator::AskAsServer(Run run, LookAheadState& look_ahead) {
+std::optional<std::size_t> LessonRunner::AskAsServer(Run run, LookAheadState& look_ahead) {
     constexpr std::size_t kMessagesPerSlice = 10;
     auto& [history, runner] = run;
     for (std::size_t i = 0;
@@ -331,7 +331,7 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run, LookAheadState& look_a
     return look_ahead.question_pages.empty() ? std::nullopt : std::optional(first_page_index);
 }
 
-void Narrator::RestorePage(Run run, const Page& page) {
+void LessonRunner::RestorePage(Run run, const Page& page) {
     if (page.cluster_index != cluster_index_) {
         clusters_.resize(std::max(clusters_.size(), cluster_index_ + 1));
         clusters_[cluster_index_] = {run.history, run.runner};
@@ -343,7 +343,7 @@ void Narrator::RestorePage(Run run, const Page& page) {
     run.history.Go(page.cursor);
 }
 
-void Narrator::JumpTo(Run run, std::size_t page) {
+void LessonRunner::JumpTo(Run run, std::size_t page) {
     RestorePage(run, pages_[page]);
     // The text of a solved task describes its result.
     if (const auto& solved = pages_[page].solved_cursor) run.history.Go(*solved);
@@ -351,7 +351,7 @@ void Narrator::JumpTo(Run run, std::size_t page) {
     Arrive(run);
 }
 
-void Narrator::MoveTo(Run run, std::size_t page) {
+void LessonRunner::MoveTo(Run run, std::size_t page) {
     sim::History& history = run.history;
     const sim::HistoryCursor from = current_page().solved_cursor.value_or(current_page().cursor);
     if (pages_[page].cluster_index != cluster_index_ || pages_[page].skips_animation ||
@@ -364,7 +364,7 @@ void Narrator::MoveTo(Run run, std::size_t page) {
                        .target_page = page};
 }
 
-void Narrator::Arrive(Run run) {
+void LessonRunner::Arrive(Run run) {
     has_returned_ = std::exchange(returns_on_arrival_, false);
     current_page().supposed_choice.reset();
     selected_targets_.clear();
@@ -373,7 +373,7 @@ void Narrator::Arrive(Run run) {
     Wait(run.history);
 }
 
-void Narrator::Wait(const sim::History& history) {
+void LessonRunner::Wait(const sim::History& history) {
     const Page& page = current_page();
     if (page.kind == Page::Kind::kTask && !page.is_finished) {
         state_ = OpenTask{sim::ConditionWatch(page.goal, history.cluster().last_event())};
@@ -382,12 +382,12 @@ void Narrator::Wait(const sim::History& history) {
     }
 }
 
-std::size_t Narrator::ShownPageIndex() const {
+std::size_t LessonRunner::ShownPageIndex() const {
     if (const auto* const animation = As<Animation>()) return animation->target_page;
     return Is<LeftPage>() ? As<LeftPage>()->page_index : DisplayedPageIndex();
 }
 
-std::size_t Narrator::DisplayedPageIndex() const {
+std::size_t LessonRunner::DisplayedPageIndex() const {
     if (!ended()) return page_index_;
     const auto main_line = std::ranges::find_if(script_.lines, [](const sim::Script::Line& line) {
         return SayIn(line) != nullptr && SayIn(line)->is_main_page;
@@ -401,7 +401,7 @@ std::size_t Narrator::DisplayedPageIndex() const {
 
 // ---- Time ----
 
-void Narrator::Advance(Run run, Micros elapsed) {
+void LessonRunner::Advance(Run run, Micros elapsed) {
     if (Is<SolutionPlayback>()) return AdvanceSolutionPlayback(run, elapsed);
     if (Is<OpenTask>()) return AdvanceTask(run.history, elapsed);
     auto* const animation = As<Animation>();
@@ -412,7 +412,7 @@ void Narrator::Advance(Run run, Micros elapsed) {
     run.history.RunUntil(*sim_time);
 }
 
-void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
+void LessonRunner::AdvanceTask(sim::History& history, Micros real_elapsed) {
     // Delay the hint after the task starts and after each action.
     constexpr Micros kHintDelay = 5 * kSecond;
     OpenTask& task = *As<OpenTask>();
@@ -451,7 +451,7 @@ void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
     if (page.deadline && history.now() >= *page.deadline) FailTask(history);
 }
 
-void Narrator::Finish(Run run) {
+void LessonRunner::Finish(Run run) {
     sim::History& history = run.history;
     page_index_ = ShownPageIndex();
     const sim::HistoryCursor destination_cursor = current_page().cursor;
@@ -472,7 +472,7 @@ void Narrator::Finish(Run run) {
 
 // ---- Navigation and answers ----
 
-void Narrator::Continue(Run run) {
+void LessonRunner::Continue(Run run) {
     if (!active()) return;
     if (Is<LookingAhead>()) return RunAhead(run);
     if (Is<Animation>()) return Finish(run);
@@ -511,7 +511,7 @@ void Narrator::Continue(Run run) {
     RunAhead(run);
 }
 
-void Narrator::MarkAnswer(bool is_marked) {
+void LessonRunner::MarkAnswer(bool is_marked) {
     if (is_marked) RecordAttempt(std::nullopt, false);
     Page& page = current_page();
     page.is_answer_marked = page.is_finished = is_marked;
@@ -519,7 +519,7 @@ void Narrator::MarkAnswer(bool is_marked) {
     page.chosen_index.assign(page.choices.size(), false);
 }
 
-void Narrator::ShowAnswer(Run run) {
+void LessonRunner::ShowAnswer(Run run) {
     if (current_page().is_step) {
         const std::size_t step_page_index = page_index_;
         Answer(run, *RightChoice());
@@ -545,7 +545,7 @@ void Narrator::ShowAnswer(Run run) {
         pages_[question_page_index].verdict = Narration::Verdict::kShown;
 }
 
-void Narrator::JudgeSelection(Run run) {
+void LessonRunner::JudgeSelection(Run run) {
     Page& page = current_page();
     page.chosen_index = std::exchange(selected_choices_, std::vector<bool>(page.choices.size()));
     // A wrong choice that was selected is a worse mistake than a right one that was missed.
@@ -567,7 +567,7 @@ void Narrator::JudgeSelection(Run run) {
     FollowVerdict(run, scene_name, page.choices[reported_choice].feedback);
 }
 
-bool Narrator::PlayScene(const std::string& name) {
+bool LessonRunner::PlayScene(const std::string& name) {
     const auto scene = std::ranges::find(script_.scenes, name, &sim::Script::NamedScene::name);
     if (scene == script_.scenes.end()) return false;
     pending_scene_ = sim::Script{.lines = scene->lines};
@@ -575,7 +575,7 @@ bool Narrator::PlayScene(const std::string& name) {
     return true;
 }
 
-std::optional<std::size_t> Narrator::OfferedWrongChoice() const {
+std::optional<std::size_t> LessonRunner::OfferedWrongChoice() const {
     if (page_index_ == 0 || !Is<Waiting>() || current_page().verdict != Narration::Verdict::kNone)
         return std::nullopt;
     const Page& page = pages_[page_index_ - 1];
@@ -589,7 +589,7 @@ std::optional<std::size_t> Narrator::OfferedWrongChoice() const {
     return std::nullopt;
 }
 
-void Narrator::ShowWrongAnswer(Run run) {
+void LessonRunner::ShowWrongAnswer(Run run) {
     const auto choice_index = OfferedWrongChoice();
     if (!choice_index) return;
     JumpTo(run, page_index_ - 1);
@@ -599,7 +599,7 @@ void Narrator::ShowWrongAnswer(Run run) {
     if (!page.prompt.empty()) state_ = Feedback{page.prompt};
 }
 
-void Narrator::ContinueAfterScene(Run run) {
+void LessonRunner::ContinueAfterScene(Run run) {
     if (!Is<Feedback>()) return;
     const Page& page = current_page();
     if (!page.is_finished || As<Feedback>()->text != page.prompt ||
@@ -609,7 +609,7 @@ void Narrator::ContinueAfterScene(Run run) {
     Continue(run);
 }
 
-void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
+void LessonRunner::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
     Page& page = current_page();
     page.supposed_choice.reset();
     const bool has_scene = PlayScene(scene_name);
@@ -621,7 +621,7 @@ void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedTe
     if (!page.prompt.empty()) state_ = Feedback{page.prompt};
 }
 
-void Narrator::GoBack(Run run) {
+void LessonRunner::GoBack(Run run) {
     if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
     if (!active() || pages_.empty()) return;
     if (TaskFailed()) return RestartTask(run);
@@ -631,7 +631,7 @@ void Narrator::GoBack(Run run) {
     JumpTo(run, stays_on_page ? page_index_ : page_index_ - 1);
 }
 
-bool Narrator::ReturnToPage(Run run, std::size_t number) {
+bool LessonRunner::ReturnToPage(Run run, std::size_t number) {
     if (!active() || pages_.empty() || number == 0) return false;
     if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
     if (pages_.back().kind == Page::Kind::kEnd) number = std::min(number, pages_.size());
@@ -643,23 +643,23 @@ bool Narrator::ReturnToPage(Run run, std::size_t number) {
     return true;
 }
 
-bool Narrator::AnsweredByClick(const Page& page) {
+bool LessonRunner::AnsweredByClick(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
                        [](const sim::Choice& choice) { return !choice.targets.empty(); });
 }
 
-bool Narrator::SelectsSeveral(const Page& page) {
+bool LessonRunner::SelectsSeveral(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
         return choice.targets.servers.size() + choice.targets.entries.size() > 1;
     });
 }
 
-bool Narrator::ChoosesRules(const Page& page) {
+bool LessonRunner::ChoosesRules(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
                        [](const sim::Choice& choice) { return choice.injected_bug.has_value(); });
 }
 
-std::optional<BugSet> Narrator::ChosenBugs() const {
+std::optional<BugSet> LessonRunner::ChosenBugs() const {
     std::optional<BugSet> bugs;
     for (const Page& page : pages_) {
         if (!ChoosesRules(page)) continue;
@@ -672,7 +672,7 @@ std::optional<BugSet> Narrator::ChosenBugs() const {
     return bugs;
 }
 
-std::optional<std::size_t> Narrator::RightChoice() const {
+std::optional<std::size_t> LessonRunner::RightChoice() const {
     const auto& choices = current_page().choices;
     const auto correct_choice = std::find_if(
         choices.begin(), choices.end(),
@@ -681,7 +681,7 @@ std::optional<std::size_t> Narrator::RightChoice() const {
     return static_cast<std::size_t>(correct_choice - choices.begin());
 }
 
-void Narrator::Answer(Run run, std::size_t which) {
+void LessonRunner::Answer(Run run, std::size_t which) {
     Page& page = current_page();
     if (!Is<Waiting, Feedback>() || page.kind != Page::Kind::kQuestion ||
         which >= page.choices.size())
@@ -764,7 +764,7 @@ bool SameTargets(const Targets& a, const Targets& b) {
 
 }  // namespace
 
-void Narrator::AnswerClicked(Run run) {
+void LessonRunner::AnswerClicked(Run run) {
     const auto& choices = current_page().choices;
     auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
         return !choice.targets.empty() && SameTargets(TargetsOf(choice.targets), selected_targets_);
@@ -778,7 +778,7 @@ void Narrator::AnswerClicked(Run run) {
     Answer(run, static_cast<std::size_t>(found - choices.begin()));
 }
 
-bool Narrator::AnswerByClick(Run run, const Target& target) {
+bool LessonRunner::AnswerByClick(Run run, const Target& target) {
     if (!Is<Waiting, Feedback>() || pages_.empty()) return false;
     const Page& page = current_page();
     if (page.kind != Page::Kind::kQuestion || !AnsweredByClick(page)) return false;
@@ -809,13 +809,13 @@ bool Narrator::AnswerByClick(Run run, const Target& target) {
     return true;
 }
 
-void Narrator::ShowHint() {
+void LessonRunner::ShowHint() {
     if (pages_.empty()) return;
     current_page().shown_hint_count =
         std::min(current_page().shown_hint_count + 1, current_page().hints.size());
 }
 
-std::optional<sim::Script> Narrator::TakeScene() {
+std::optional<sim::Script> LessonRunner::TakeScene() {
     return std::exchange(pending_scene_, std::nullopt);
 }
 
@@ -840,7 +840,7 @@ void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
 
 }  // namespace
 
-std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) const {
+std::optional<LessonRunner::Way> LessonRunner::WayToPage(const sim::History& history) const {
     if (pages_.empty() || Is<LookingAhead, SolutionPlayback, LeftPage>()) return std::nullopt;
     const std::size_t index = Is<Animation>() ? ShownPageIndex() : page_index_;
     const Page& page = pages_[index];
@@ -861,8 +861,8 @@ std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) co
                page.text_is_question || (page.kind == Page::Kind::kQuestion && !page.is_finished)};
 }
 
-void Narrator::NumberExamples(const sim::History& history, std::size_t first,
-                              const sim::HistoryCursor& seen) {
+void LessonRunner::NumberExamples(const sim::History& history, std::size_t first,
+                                  const sim::HistoryCursor& seen) {
     using View = sim::SlideTitle::View;
     Example example =
         first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
@@ -890,7 +890,7 @@ void Narrator::NumberExamples(const sim::History& history, std::size_t first,
     }
 }
 
-Example Narrator::CurrentExample() const {
+Example LessonRunner::CurrentExample() const {
     const Page& page = pages_[ShownPageIndex()];
     if (!page.shows_cluster) return {};
     Example example = page.example;
@@ -910,7 +910,7 @@ Example Narrator::CurrentExample() const {
     return example;
 }
 
-Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
+Narration::JudgedAnswer LessonRunner::JudgedAt(const Page& page) {
     Narration::JudgedAnswer judged{.verdict = page.verdict,
                                    .is_multi_select = page.is_multi_select};
     if (page.verdict == Narration::Verdict::kNone) return judged;
@@ -943,7 +943,7 @@ static Narration::JudgedAnswer WithoutRightAnswer(Narration::JudgedAnswer answer
     return answer;
 }
 
-const sim::HistoryCursor* Narrator::PreviousPageCursor() const {
+const sim::HistoryCursor* LessonRunner::PreviousPageCursor() const {
     if (!active() || ended() || page_index_ == 0) return nullptr;
     const Page& page = pages_[page_index_];
     const Page& previous = pages_[page_index_ - 1];
@@ -952,7 +952,7 @@ const sim::HistoryCursor* Narrator::PreviousPageCursor() const {
     return continues ? &previous.cursor : nullptr;
 }
 
-Narration::JudgedAnswer Narrator::AnswerOfScene() const {
+Narration::JudgedAnswer LessonRunner::AnswerOfScene() const {
     const Page& page = current_page();
     if (!page.supposed_choice) return WithoutRightAnswer(JudgedAt(page));
     return {
@@ -962,7 +962,7 @@ Narration::JudgedAnswer Narrator::AnswerOfScene() const {
                                 {"answer", DescribeChoice(page.choices[*page.supposed_choice])}})};
 }
 
-void Narrator::AddPromptTo(Narration& narration) const {
+void LessonRunner::AddPromptTo(Narration& narration) const {
     const Page& page = current_page();
     for (std::size_t line = page_start_line(); line < page_end_line(); ++line) {
         if (const auto* const say = script_.lines[line].command.As<sim::Say>())
@@ -1008,7 +1008,7 @@ void Narrator::AddPromptTo(Narration& narration) const {
     if (const auto* const task = As<OpenTask>()) narration.unmet_goal_text = task->unmet_goal_text;
 }
 
-void Narrator::AddFeedbackTo(Narration& narration) const {
+void LessonRunner::AddFeedbackTo(Narration& narration) const {
     const Page& page = current_page();
     narration.feedback = As<Feedback>()->text;
     narration.task_failed = TaskFailed();
@@ -1030,14 +1030,14 @@ void Narrator::AddFeedbackTo(Narration& narration) const {
     }
 }
 
-bool Narrator::DepartsFromRaft() const {
+bool LessonRunner::DepartsFromRaft() const {
     const std::size_t last = DisplayedPageIndex();
     return std::ranges::any_of(std::span(pages_).first(last + 1), [&](const Page& page) {
         return page.cluster_index == cluster_index_ && page.departs_from_raft;
     });
 }
 
-Narration::Result Narrator::ResultSoFar() const {
+Narration::Result LessonRunner::ResultSoFar() const {
     Narration::Result result;
     bool has_attempted = false;
     for (const AnswerRecord& record : answers_) {
@@ -1075,7 +1075,7 @@ static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
     return false;
 }
 
-Narration Narrator::CurrentNarration() const {
+Narration LessonRunner::CurrentNarration() const {
     Narration narration{.page_count = page_count_, .in_side_run = Is<LeftPage>()};
     if (Is<LookingAhead>()) narration.state = Narration::State::kAnimating;
     if (pages_.empty()) return narration;
@@ -1159,7 +1159,7 @@ void BranchOff(sim::History& history, const std::string& name) {
 
 }  // namespace
 
-void Narrator::RestartTask(Run run) {
+void LessonRunner::RestartTask(Run run) {
     auto& [history, runner] = run;
     pages_.resize(page_index_ + 1);
     Page& page = current_page();
@@ -1178,7 +1178,7 @@ void Narrator::RestartTask(Run run) {
     has_returned_ = goes_back;
 }
 
-void Narrator::ShowSolution(Run run) {
+void LessonRunner::ShowSolution(Run run) {
     // Long enough to see the pointer move, the menu open and the click.
     constexpr Micros kDisplayTimePerAction = 2400 * kMillisecond;
     if (Is<Waiting, Feedback>() && !pages_.empty() &&
@@ -1216,7 +1216,7 @@ void Narrator::ShowSolution(Run run) {
     state_ = SolutionPlayback{std::move(steps)};
 }
 
-void Narrator::AdvanceSolutionPlayback(Run run, Micros elapsed) {
+void LessonRunner::AdvanceSolutionPlayback(Run run, Micros elapsed) {
     SolutionPlayback& playback = *As<SolutionPlayback>();
     const ShownStep& step = playback.steps.front();
     playback.elapsed += elapsed;
@@ -1233,23 +1233,24 @@ void Narrator::AdvanceSolutionPlayback(Run run, Micros elapsed) {
     if (playback.steps.empty()) EndSolutionPlayback(run);
 }
 
-void Narrator::EndSolutionPlayback(Run run) {
+void LessonRunner::EndSolutionPlayback(Run run) {
     RestartTask(run);
     current_page().solution_was_shown = true;
 }
 
-void Narrator::TryAgain(Run run) {
+void LessonRunner::TryAgain(Run run) {
     if (!active() || pages_.empty()) return;
     if (current_page().kind == Page::Kind::kTask) RestartTask(run);
 }
 
-bool Narrator::IsRequestedAction(const sim::Command& command, const sim::Cluster& cluster) const {
+bool LessonRunner::IsRequestedAction(const sim::Command& command,
+                                     const sim::Cluster& cluster) const {
     if (pages_.empty() || Is<Animation, LookingAhead, LeftPage>()) return false;
     const auto& action = current_page().requested_action;
     return action && IsSameAction(command, action->command, cluster);
 }
 
-bool Narrator::HasClusterForSideRun() const {
+bool LessonRunner::HasClusterForSideRun() const {
     if (pages_.empty() || Is<LookingAhead, LeftPage>()) return false;
     const Page& shown_page = pages_[ShownPageIndex()];
     const auto parts = PartsAt(script_, shown_page.end_line);
@@ -1257,7 +1258,7 @@ bool Narrator::HasClusterForSideRun() const {
            (!parts || std::ranges::count(*parts, sim::ScreenPart::kWaiting) == 0);
 }
 
-bool Narrator::AllowsSideRun() const {
+bool LessonRunner::AllowsSideRun() const {
     if (!HasClusterForSideRun()) return false;
     const Page& page = current_page();
     if (Is<Animation>() || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd)
@@ -1266,7 +1267,7 @@ bool Narrator::AllowsSideRun() const {
     return page.is_finished && (!AnsweredByClick(page) || Is<Feedback>());
 }
 
-bool Narrator::StopForSideRun(Run run) {
+bool LessonRunner::StopForSideRun(Run run) {
     if (pages_.empty() || Is<LeftPage>()) return false;
     if (Is<LookingAhead>()) GoBack(run);
     if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
@@ -1274,7 +1275,7 @@ bool Narrator::StopForSideRun(Run run) {
     return true;
 }
 
-void Narrator::LeavePage(Run run, bool starts_branch) {
+void LessonRunner::LeavePage(Run run, bool starts_branch) {
     auto& [history, runner] = run;
     runner = sim::ScriptRunner();
     if (starts_branch) BranchOff(history, "what-if-");
@@ -1282,7 +1283,7 @@ void Narrator::LeavePage(Run run, bool starts_branch) {
     state_ = LeftPage{history.position(), ShownPageIndex()};
 }
 
-void Narrator::AnchorToCurrentState(Run run) {
+void LessonRunner::AnchorToCurrentState(Run run) {
     if (pages_.empty()) return;
     pages_.resize(page_index_ + 1);
     current_page().cursor = run.history.cursor();
@@ -1291,11 +1292,11 @@ void Narrator::AnchorToCurrentState(Run run) {
     Arrive(run);
 }
 
-bool Narrator::HasUnseenFuture() const {
+bool LessonRunner::HasUnseenFuture() const {
     return Is<Animation>() && ShownPageIndex() + 1 == pages_.size();
 }
 
-void Narrator::BeforeAct(Run run) {
+void LessonRunner::BeforeAct(Run run) {
     // An action replaces look-ahead that the student has not seen, but not history up to the page.
     const sim::History& history = run.history;
     const bool is_future_unseen = HasUnseenFuture() &&
@@ -1305,7 +1306,7 @@ void Narrator::BeforeAct(Run run) {
     truncation_count_ = run.history.branches()[run.history.branch()].overwrite_count;
 }
 
-void Narrator::AfterAct(Run run) {
+void LessonRunner::AfterAct(Run run) {
     if (!active() || pages_.empty()) return;
     has_returned_ = false;
     if (Is<Animation>()) Wait(run.history);
@@ -1355,7 +1356,7 @@ void Narrator::AfterAct(Run run) {
     if (Is<OpenTask>()) ForecastTask(run.history);
 }
 
-void Narrator::ForecastTask(const sim::History& history) {
+void LessonRunner::ForecastTask(const sim::History& history) {
     constexpr sim::EventId kEventsMax = 20'000;  // A few milliseconds of work.
     OpenTask& task = *As<OpenTask>();
     sim::Cluster future_cluster = history.cluster();
@@ -1372,7 +1373,7 @@ void Narrator::ForecastTask(const sim::History& history) {
     }
 }
 
-void Narrator::ObserveEvents(const sim::History& history) {
+void LessonRunner::ObserveEvents(const sim::History& history) {
     if (auto* const task = As<OpenTask>())
         static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
 }
@@ -1390,7 +1391,7 @@ std::vector<std::string> WordsOf(const sim::Command& command) {
 
 }  // namespace
 
-LocalizedText Narrator::WhyTaskForbids(const sim::Command& command) const {
+LocalizedText LessonRunner::WhyTaskForbids(const sim::Command& command) const {
     if (command.Is<sim::At>()) return WhyTaskForbids(Unscheduled(command));
     const Page& page = current_page();
     const sim::CommandSpec& spec = CommandSpecOf(command);
@@ -1410,18 +1411,18 @@ LocalizedText Narrator::WhyTaskForbids(const sim::Command& command) const {
     return {};
 }
 
-void Narrator::SetRunning(bool running) {
+void LessonRunner::SetRunning(bool running) {
     if (auto* const task = As<OpenTask>()) task->is_running = running;
 }
 
-void Narrator::Step(Run run) {
+void LessonRunner::Step(Run run) {
     if (!Is<OpenTask>()) return;
     SetRunning(false);
     run.history.StepEvent();
     CheckTaskDone(run.history);
 }
 
-void Narrator::CheckTaskDone(const sim::History& history) {
+void LessonRunner::CheckTaskDone(const sim::History& history) {
     if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
     KeepTaskAttempt(history);
     current_page().solved_cursor = history.cursor();
@@ -1432,7 +1433,7 @@ void Narrator::CheckTaskDone(const sim::History& history) {
                   sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position));
 }
 
-void Narrator::FailTask(const sim::History& history) {
+void LessonRunner::FailTask(const sim::History& history) {
     sim::ConditionWatch& watch = As<OpenTask>()->goal_watch;
     if (watch.Holds(history.cluster().simulation())) return CheckTaskDone(history);
     LocalizedText reason = WhySettingFails(history.cluster());
@@ -1445,7 +1446,7 @@ void Narrator::FailTask(const sim::History& history) {
     ShowHint();
 }
 
-LocalizedText Narrator::WhySettingFails(const sim::Cluster& cluster) const {
+LocalizedText LessonRunner::WhySettingFails(const sim::Cluster& cluster) const {
     if (As<OpenTask>()->time_until_solved) return {};
     for (const sim::OptionButton& button : current_page().option_buttons) {
         if (sim::ValueOf(cluster.options(), button.option.name) == button.option)
@@ -1454,38 +1455,38 @@ LocalizedText Narrator::WhySettingFails(const sim::Cluster& cluster) const {
     return {};
 }
 
-bool Narrator::TaskFailed() const {
+bool LessonRunner::TaskFailed() const {
     return Is<Feedback>() && current_page().kind == Page::Kind::kTask;
 }
 
-const AnswerRecord* Narrator::RecordOfCurrentPage() const {
+const AnswerRecord* LessonRunner::RecordOfCurrentPage() const {
     const Page& page = current_page();
     return FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_);
 }
 
-bool Narrator::AwaitsFirstAttempt() const {
+bool LessonRunner::AwaitsFirstAttempt() const {
     return active() && !pages_.empty() && !Is<Animation>() && AwaitsFirstAttempt(current_page());
 }
 
-bool Narrator::AwaitsFirstAttempt(const Page& page) const {
+bool LessonRunner::AwaitsFirstAttempt(const Page& page) const {
     return !page.is_step &&
            (page.kind == Page::Kind::kQuestion || page.kind == Page::Kind::kTask) &&
            FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_) == nullptr;
 }
 
-void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
-                             std::vector<std::string> commands) {
+void LessonRunner::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
+                                 std::vector<std::string> commands) {
     if (current_page().is_step || RecordOfCurrentPage() != nullptr) return;
     answers_.push_back({current_page().end_line, current_page().message_id, current_page().prompt,
                         choice, is_correct, std::move(commands)});
 }
 
-std::vector<std::string> Narrator::SavedSolution() const {
+std::vector<std::string> LessonRunner::SavedSolution() const {
     const AnswerRecord* const saved_record = RecordOfCurrentPage();
     return saved_record != nullptr ? saved_record->commands : std::vector<std::string>();
 }
 
-std::size_t Narrator::TaskActionCount(const sim::History& history) const {
+std::size_t LessonRunner::TaskActionCount(const sim::History& history) const {
     const auto is_in_task = [this](const sim::HistoryAction* action) {
         return action->position >= current_page().cursor.position && IsAction(action->command);
     };
@@ -1493,18 +1494,18 @@ std::size_t Narrator::TaskActionCount(const sim::History& history) const {
         std::ranges::count_if(ActionsTo(history, history.cursor()), is_in_task));
 }
 
-bool Narrator::HasTaskActions(const sim::History& history) const {
+bool LessonRunner::HasTaskActions(const sim::History& history) const {
     return waits_for_action() && TaskActionCount(history) > 0;
 }
 
-std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
+std::vector<std::string> LessonRunner::TaskCommandsSoFar(const sim::History& history) const {
     if (pages_.empty() || current_page().kind != Page::Kind::kTask || !Is<OpenTask, Waiting>() ||
         !GoesThrough(history, history.cursor(), current_page().cursor))
         return {};
     return sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position);
 }
 
-void Narrator::KeepTaskAttempt(const sim::History& history) {
+void LessonRunner::KeepTaskAttempt(const sim::History& history) {
     if (!HasTaskActions(history)) return;
     TaskAttempt attempt{current_page().end_line, TaskActionCount(history),
                         TaskCommandsSoFar(history)};
@@ -1520,7 +1521,7 @@ void Narrator::KeepTaskAttempt(const sim::History& history) {
     if (!is_start_of(kept->commands)) *kept = std::move(attempt);
 }
 
-const TaskAttempt* Narrator::RewoundAttempt(const sim::History& history) const {
+const TaskAttempt* LessonRunner::RewoundAttempt(const sim::History& history) const {
     if (!waits_for_action()) return nullptr;
     const auto kept =
         std::ranges::find(task_attempts_, current_page().end_line, &TaskAttempt::script_line_index);

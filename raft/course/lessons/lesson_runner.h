@@ -1,10 +1,10 @@
 // Plays a lesson script interactively, stopping at each text, action, question and task (a
 // "page").
 //
-// To reach the next page, the narrator first simulates ahead to it, then rewinds and replays that
-// stretch as an animation of bounded length. Each page is thus tied to a position in the history.
-// Actions that the student takes during a task replace the author's solution. On other pages they
-// belong to a side run, which cannot affect any page.
+// To reach the next page, the lesson runner first simulates ahead to it, then rewinds and replays
+// that stretch as an animation of bounded length. Each page is thus tied to a position in the
+// history. Actions that the student takes during a task replace the author's solution. On other
+// pages they belong to a side run, which cannot affect any page.
 #pragma once
 
 #include <cstddef>
@@ -39,14 +39,14 @@ struct TaskAttempt {
 };
 
 // The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
-class Narrator {
+class LessonRunner {
   public:
     // Animation speed while messages are in flight, in simulated microseconds per real millisecond.
     static constexpr std::int64_t kAnimationMicrosPerRealMs = 20;
 
-    // Creates an inactive narrator.
-    Narrator() = default;
-    explicit Narrator(sim::Script script);
+    // Creates an inactive lesson runner.
+    LessonRunner() = default;
+    explicit LessonRunner(sim::Script script);
 
     // Returns whether the script has pages and this is no side run. Otherwise the user controls
     // time.
@@ -118,7 +118,7 @@ class Narrator {
         sim::ScriptRunner& runner;
     };
 
-    // Takes over a run that has come this far without this narrator. The pages are those whose
+    // Takes over a run that has come this far without this lesson runner. The pages are those whose
     // texts the current branch has recorded; without any, it becomes inactive. REQUIRES: it has no
     // page yet, the script has no `act` or `be`, and the runner has the same line indexes.
     void Resume(Run run);
@@ -151,7 +151,7 @@ class Narrator {
     // Restarts the current task.
     void TryAgain(Run run);
     // Stops the look-ahead, the author's solution and a running task, before a side run copies
-    // this narrator and its run. Returns false if there is no page, or this is a side run.
+    // this lesson runner and its run. Returns false if there is no page, or this is a side run.
     bool StopForSideRun(Run run);
     // Call on that copy. Drops the script, and lets the user run the cluster from its present
     // state, with all timers running. With `starts_branch`, their run is a new branch.
@@ -305,7 +305,7 @@ class Narrator {
         Micros elapsed = 0;              // Real time spent on the first of them.
     };
 
-    // This is the narrator of a side run. It only says which parts of the picture to show.
+    // This is the lesson runner of a side run. It only says which parts of the picture to show.
     struct LeftPage {
         sim::Position start{};       // After the release of the timers.
         std::size_t page_index = 0;  // The `ShownPageIndex` when the side run began.

@@ -120,7 +120,7 @@ struct Narration {
     // What the task still lacks, after some seconds without an action.
     LocalizedText unmet_goal_text{};
     std::optional<RequestedAction> requested_action{};  // Only in state `kWaiting`.
-    // Any other action on the cluster begins a side run; see `Narrator::LeavePage`.
+    // Any other action on the cluster begins a side run; see `LessonRunner::LeavePage`.
     bool allows_side_run = false;
     bool side_run_awaits_answer = false;  // Only the open question prevents one.
     LocalizedText text{};

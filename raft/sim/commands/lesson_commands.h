@@ -1,5 +1,5 @@
 // Script commands for lessons: text, questions, tasks and figures. Most have no effect on the
-// cluster and are executed by `Narrator`.
+// cluster and are executed by `LessonRunner`.
 #pragma once
 
 #include <cstdint>

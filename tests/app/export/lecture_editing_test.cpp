@@ -65,8 +65,8 @@ class Lecture {
             const std::size_t end = std::min(text.find("\ncluster "), text.size() - 1) + 1;
             Example& example = examples_.emplace_back(Example{std::string(text.substr(0, end))});
             text.remove_prefix(end);
-            const raft::course::Narrator narrator(ScriptOf(example.text).script);
-            for (std::size_t i = 0; i < narrator.CurrentNarration().page_count; ++i)
+            const raft::course::LessonRunner lesson_runner(ScriptOf(example.text).script);
+            for (std::size_t i = 0; i < lesson_runner.CurrentNarration().page_count; ++i)
                 example.slides.push_back(*next_slide++);
         }
         REQUIRE(next_slide == all_slides.end());

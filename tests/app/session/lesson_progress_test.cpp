@@ -19,8 +19,8 @@ namespace {
 
 using raft::course::AnswerRecord;
 using raft::sim::kSecond;
-using views::NarratorRequest;
-using Navigation = NarratorRequest::Kind;
+using views::PageRequest;
+using Navigation = PageRequest::Kind;
 using State = raft::course::Narration::State;
 
 constexpr const char* kLesson = R"(# title: Back from a crash
@@ -67,7 +67,7 @@ class Student {
     void ReadOn(State until) {
         for (int i = 0; narration().state != until; ++i) {
             REQUIRE(i < 100);
-            Apply(NarratorRequest{});
+            Apply(PageRequest{});
         }
     }
     void Answer(std::size_t choice_index) {
@@ -88,7 +88,7 @@ class Student {
     }
     [[nodiscard]] std::string state() const { return StateOf(workspace_->run().cluster()); }
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const {
-        return workspace_->run().lesson().narrator().answers();
+        return workspace_->run().lesson().lesson_runner().answers();
     }
     [[nodiscard]] std::vector<AnswerRecord> saved_answers() const {
         return ui_.progress.AnswersTo(TextHashOf(workspace_->run().script()));
@@ -159,8 +159,8 @@ TEST_CASE("lesson progress: a solved task resumes as solved") {
 
 TEST_CASE("lesson progress: Redo restores the attempt at a task after any rewind") {
     const std::vector<views::SessionIntent> rewinds{
-        NarratorRequest{Navigation::kBack}, NarratorRequest{Navigation::kRetry},
-        NarratorRequest{Navigation::kShowSolution}, views::RunCommandText{"undo"},
+        PageRequest{Navigation::kBack}, PageRequest{Navigation::kRetry},
+        PageRequest{Navigation::kShowSolution}, views::RunCommandText{"undo"},
         views::RunCommandText{"back"}};
     for (std::size_t i = 0; i < rewinds.size(); ++i) {
         CAPTURE(i);
@@ -187,7 +187,7 @@ TEST_CASE("lesson progress: after a side run, the lesson resumes and the run is 
     Student student;
     student.Answer(1);
     const std::size_t page = student.narration().page;
-    student.Apply(NarratorRequest{Navigation::kBeginSideRun});
+    student.Apply(PageRequest{Navigation::kBeginSideRun});
     student.Type("crash S3");
     const std::string side_run = student.state();
 

@@ -30,9 +30,9 @@ namespace {
 using raft::course::Narration;
 using raft::sim::kSecond;
 using raft::sim::Micros;
-using views::NarratorRequest;
+using views::PageRequest;
 using State = Narration::State;
-using Navigation = NarratorRequest::Kind;
+using Navigation = PageRequest::Kind;
 
 std::vector<raft::course::Scenario> Lessons() {
     std::vector<raft::course::Scenario> lessons;
@@ -64,7 +64,7 @@ void Settle(session::Workspace& workspace) {
 }
 
 void Want(session::Workspace& workspace, Navigation wish) {
-    workspace.Apply(NarratorRequest{wish});
+    workspace.Apply(PageRequest{wish});
     Settle(workspace);
 }
 
@@ -89,7 +89,7 @@ void Give(session::Workspace& workspace, const Answer& answer) {
         workspace.Apply(views::GiveAnswer{answer.number});
         if (workspace.saved_run().narration().state == State::kQuestion &&
             workspace.saved_run().narration().is_multi_select)
-            workspace.Apply(NarratorRequest{Navigation::kNext});
+            workspace.Apply(PageRequest{Navigation::kNext});
         return Settle(workspace);
     }
     for (const raft::NodeId server : answer.choice.targets.servers) {
@@ -100,7 +100,7 @@ void Give(session::Workspace& workspace, const Answer& answer) {
             {raft::course::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
     if (workspace.saved_run().narration().allows_multiple_selection)
-        workspace.Apply(NarratorRequest{Navigation::kNext});
+        workspace.Apply(PageRequest{Navigation::kNext});
     Settle(workspace);
 }
 
@@ -375,7 +375,7 @@ TEST_CASE("lessons: doing nothing earns no credit in any task") {
             CHECK(workspace.run().narration().state != State::kTaskDone);
             Want(workspace, Navigation::kRetry);
         }
-        const auto& answers = workspace.run().lesson().narrator().answers();
+        const auto& answers = workspace.run().lesson().lesson_runner().answers();
         CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
     }
     CHECK(task_count > 30);
@@ -415,7 +415,7 @@ TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and kee
         CHECK(StateOf(workspace.run().cluster()) == state);
     }
     CHECK(workspace.run().narration().offered_wrong_answer.empty());
-    CHECK(workspace.run().lesson().narrator().answers().at(0).is_correct);
+    CHECK(workspace.run().lesson().lesson_runner().answers().at(0).is_correct);
 }
 
 TEST_CASE("lessons: the number of pages is known from the first page on") {
@@ -517,7 +517,7 @@ std::string RandomAction(const session::Workspace& workspace, raft::Rng& random)
 std::vector<std::string> RandomSolution(const session::Workspace& workspace, raft::Rng& random) {
     std::vector<std::string> way;
     const auto& lines = workspace.saved_run().script().script.lines;
-    for (std::size_t i = workspace.saved_run().lesson().narrator().page_end_line();
+    for (std::size_t i = workspace.saved_run().lesson().lesson_runner().page_end_line();
          i < lines.size(); ++i) {
         const raft::sim::Command& command = lines[i].command;
         const bool lesson = KindOf(command) == raft::sim::CommandKind::kLesson;
@@ -592,7 +592,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                 CAPTURE(said);
                 for (const auto& claim :
                      ClaimsOf(workspace.saved_run().script().script,
-                              workspace.saved_run().lesson().narrator().page_end_line())) {
+                              workspace.saved_run().lesson().lesson_runner().page_end_line())) {
                     CAPTURE(raft::sim::Print(claim));
                     CHECK(workspace.saved_run().history().Do(claim).ok());
                 }
@@ -614,9 +614,9 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     const std::string question = workspace.saved_run().narration().prompt.english();
     workspace.Apply(views::GiveAnswer{0});
     Settle(workspace);
-    while (workspace.saved_run().lesson().narrator().answers().size() < 3)
+    while (workspace.saved_run().lesson().lesson_runner().answers().size() < 3)
         Want(workspace, Navigation::kNext);
-    const auto& answered = workspace.saved_run().lesson().narrator().answers();
+    const auto& answered = workspace.saved_run().lesson().lesson_runner().answers();
     CHECK(answered[0].is_correct);
     CHECK(answered[1].prompt.english() == question);
     CHECK(answered[1].choice_index == 0);
@@ -641,7 +641,7 @@ TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterward
         workspace.Apply(views::RunCommandText{command});
     PlayFor(workspace, 10 * kSecond);
     REQUIRE(workspace.saved_run().narration().state == State::kTaskDone);
-    const auto& answers = workspace.saved_run().lesson().narrator().answers();
+    const auto& answers = workspace.saved_run().lesson().lesson_runner().answers();
     CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
 }
 
@@ -734,7 +734,7 @@ TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer"
     session::Workspace workspace = Told("lesson-01-leader-election");
     workspace.run().GoToPage(2);
     REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
-    workspace.Apply(NarratorRequest{Navigation::kNext});
+    workspace.Apply(PageRequest{Navigation::kNext});
     CHECK(workspace.saved_run().narration().voting_closed);
     CHECK(workspace.saved_run().narration().page == 2);
     Want(workspace, Navigation::kNext);

@@ -65,18 +65,17 @@ void Type(session::Workspace& workspace, const std::string& text) {
 
 // What else a person does on the way: time, texts, the past.
 void GoSomewhere(session::Workspace& workspace, TestRng& rng) {
-    using views::NarratorRequest;
+    using views::PageRequest;
     const raft::course::Narration told = workspace.run().narration();
     const bool tells = told.in_side_run || told.state != State::kInactive;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
             if (told.in_side_run) return workspace.Apply(views::Return{});
-            return workspace.Apply(NarratorRequest{NarratorRequest::Kind::kNext});
+            return workspace.Apply(PageRequest{PageRequest::Kind::kNext});
         case 1:
             if (told.in_side_run) return workspace.Apply(views::Return{});
-            return workspace.Apply(NarratorRequest{rng.In(0, 1) == 0
-                                                       ? NarratorRequest::Kind::kBack
-                                                       : NarratorRequest::Kind::kBeginSideRun});
+            return workspace.Apply(PageRequest{
+                rng.In(0, 1) == 0 ? PageRequest::Kind::kBack : PageRequest::Kind::kBeginSideRun});
         case 2:
             return workspace.Apply(views::StepForward{
                 rng.In(1, 9) > 4 ? raft::sim::StepSize::kRound : raft::sim::StepSize::kInput});
@@ -226,10 +225,10 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
         workspace.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson_number.empty())
-            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+            workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
         for (int actions = 0; actions < 50;) {
             PlayFor(workspace, rng.In(1, 400) * kMillisecond);
-            if (rng.In(0, 4) == 0) workspace.Apply(views::NarratorRequest{});
+            if (rng.In(0, 4) == 0) workspace.Apply(views::PageRequest{});
             Type(workspace, OrdinaryAct(rng));
             actions += workspace.run().document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
         }

@@ -108,11 +108,11 @@ void CheckSavedRun(session::Run& run) {
 // Acts in a side run of the page on screen, checks its script, and returns. Returns false if the
 // page allows none.
 bool CheckSideRun(session::Workspace& workspace) {
-    if (!workspace.run().lesson().narrator().AllowsSideRun() ||
+    if (!workspace.run().lesson().lesson_runner().AllowsSideRun() ||
         workspace.run().cluster().is_read_only())
         return false;
     const std::size_t run_id = workspace.run().document().id();
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     REQUIRE(workspace.run().document().id() != run_id);
     Type(workspace, {"put saved 1", "run 20ms"});
     CheckSavedRun(workspace.run());
@@ -177,7 +177,7 @@ TEST_CASE("saved script: every page of the built-in scripts, with an action, has
             if (page.state == State::kQuestion && choice_index < page.choices.size()) {
                 workspace.Apply(views::GiveAnswer{choice_index++});
             } else {
-                workspace.Apply(views::NarratorRequest{});
+                workspace.Apply(views::PageRequest{});
                 if (!is_scene && workspace.saved_run().narration().page != page.page)
                     choice_index = 0;
             }
@@ -204,7 +204,7 @@ TEST_CASE("saved script: a scene, and a side run of it, begin with the run that 
     }
     REQUIRE(workspace.run().document().starts_from_cluster_copy());
     CheckSavedRun(workspace.run());
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     Type(workspace,
          {"run 300ms", "bookmark \"b\"", "crash S3", "run 100ms", "back 5", "put y 2", "run 50ms"});
     REQUIRE(workspace.run().history().branches().size() > 1);

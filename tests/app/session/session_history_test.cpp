@@ -384,7 +384,7 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
     session::Workspace workspace(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
     workspace.Narrate();
     workspace.run().GoToPage(1);
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     Type(workspace, "goto 50ms");
     Type(workspace, "crash S4");
     PlayFor(workspace, 300 * kMillisecond);
@@ -400,13 +400,12 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         session::Workspace workspace(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
         workspace.Narrate();
         Type(workspace, "crash S4");
-        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+        workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
         workspace.Apply(views::RunCommandText{back});
         PlayFor(workspace, 300 * kMillisecond);
         workspace.Apply(views::Return{});
         CHECK(workspace.saved_run().narration().text.english() == "one");
-        while (workspace.saved_run().narration().page == 1)
-            workspace.Apply(views::NarratorRequest{});
+        while (workspace.saved_run().narration().page == 1) workspace.Apply(views::PageRequest{});
         CHECK(workspace.saved_run().narration().text.english() == "two");
     }
 }
@@ -417,14 +416,14 @@ TEST_CASE("session: a question that comes again, since somebody went back, has i
     workspace.Narrate();
     Type(workspace, "back 1");  // To between the text and its question.
     Type(workspace, "crash S4");
-    while (workspace.saved_run().narration().page == 1) workspace.Apply(views::NarratorRequest{});
+    while (workspace.saved_run().narration().page == 1) workspace.Apply(views::PageRequest{});
     CHECK(workspace.saved_run().narration().prompt.english() == "why?");
     CHECK(workspace.saved_run().narration().text.english() == "one");
 }
 
 TEST_CASE("session: who reads on where nothing is told changes nothing") {
     session::Workspace workspace(ScriptOf("run 100ms\nsay \"one\"\n"));
-    workspace.Apply(views::NarratorRequest{});
+    workspace.Apply(views::PageRequest{});
     CHECK(workspace.saved_run().narration().state == raft::course::Narration::State::kInactive);
     CHECK(workspace.saved_run().cluster().now() == 0);
 }

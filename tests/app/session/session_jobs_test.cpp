@@ -158,12 +158,12 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
         CHECK(workspace.run().narration().text.english() == "At last.");
         const raft::sim::EventId there = workspace.run().cluster().last_event();
         if (std::string(way).starts_with("run")) {
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
             REQUIRE(workspace.pending_jobs() != nullptr);
             workspace.Apply(views::CancelJob{});
             CHECK(workspace.run().narration().text.english() == "At last.");
             CHECK(workspace.run().cluster().last_event() == there);
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
             CHECK(LookOn(workspace) > 1);
             CHECK(workspace.run().narration().text.english() == "Once more.");
             CHECK(workspace.run().cluster().now() == 10 * raft::sim::kSecond);
@@ -181,7 +181,7 @@ TEST_CASE("session: no text of ours lets anybody wait") {
              now != State::kInactive && now != State::kEnded;
              now = workspace.run().narration().state) {
             REQUIRE(workspace.pending_jobs() == nullptr);
-            workspace.Apply(views::NarratorRequest{});
+            workspace.Apply(views::PageRequest{});
         }
     }
 }

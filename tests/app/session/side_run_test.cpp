@@ -23,7 +23,7 @@ using raft::course::Target;
 using raft::course::TargetKind;
 using session::Workspace;
 using State = Narration::State;
-using Navigation = views::NarratorRequest::Kind;
+using Navigation = views::PageRequest::Kind;
 
 // S1 leads, and its heartbeats to S2 and S3 are in flight.
 constexpr const char* kCluster =
@@ -45,7 +45,7 @@ void Type(Workspace& workspace, const std::string& line) {
 }
 
 void Request(Workspace& workspace, Navigation kind) {
-    workspace.Apply(views::NarratorRequest{kind});
+    workspace.Apply(views::PageRequest{kind});
     workspace.FinishWork();
 }
 
@@ -78,8 +78,8 @@ void ActAtRandom(Workspace& workspace, raft::Rng& random) {
         // On a page, these would be the lesson's own step, or lead to another run.
         const auto command = workspace.run().jobs().Parse(line);
         if (!command ||
-            workspace.run().lesson().narrator().IsRequestedAction(*command,
-                                                                  workspace.run().cluster()) ||
+            workspace.run().lesson().lesson_runner().IsRequestedAction(*command,
+                                                                       workspace.run().cluster()) ||
             (line == "undo" && !workspace.run().document().undo_stack().can_undo()))
             continue;
         Type(workspace, line);
@@ -159,7 +159,7 @@ Walk WalkThrough(const std::string& id, Way way) {
         FinishAnimation(workspace);
     }
     CHECK_FALSE(workspace.saved_run().document().script_problem());
-    for (const auto& answer : workspace.saved_run().lesson().narrator().answers())
+    for (const auto& answer : workspace.saved_run().lesson().lesson_runner().answers())
         walk.pages.push_back(answer.prompt.english());
     return walk;
 }
@@ -203,7 +203,7 @@ TEST_CASE("act: it shares a page with the text before it, is not graded, and emi
     Type(workspace, "crash S1");
     FinishAnimation(workspace);
     CHECK(workspace.saved_run().narration().text.english() == "Gone.");
-    CHECK(workspace.saved_run().lesson().narrator().answers().empty());
+    CHECK(workspace.saved_run().lesson().lesson_runner().answers().empty());
     CHECK_FALSE(workspace.saved_run().document().modified());
     CHECK(Joined(EventsOf(workspace)).find("Crash S1.") == std::string::npos);
     Request(workspace, Navigation::kBack);

@@ -17,7 +17,7 @@ namespace {
 
 namespace sim = raft::sim;
 namespace views = render::views;
-using Navigation = views::NarratorRequest::Kind;
+using Navigation = views::PageRequest::Kind;
 
 constexpr const char* kStaged =
     "cluster 3\nhold timers\ntimeout S1\nrun 100ms\nsay \"One.\"\nrun 1s\nsay \"Two.\"\n";
@@ -71,7 +71,7 @@ TEST_CASE("staging: Figure 8 has the paper's five steps, and no partition") {
 
 TEST_CASE("staging: a side run releases the timers, and the lesson keeps them held") {
     session::Workspace workspace = Told(std::string("# lesson: 1\n") + kStaged);
-    workspace.Apply(views::NarratorRequest{Navigation::kBeginSideRun});
+    workspace.Apply(views::PageRequest{Navigation::kBeginSideRun});
     CHECK_FALSE(workspace.run().cluster().has_held_timers());
     workspace.Apply(views::Return{});
     CHECK(workspace.run().cluster().has_held_timers());
@@ -114,9 +114,9 @@ TEST_CASE("staging: an action that a scenario invites releases the timers, in on
 
 TEST_CASE("staging: the end of a scenario releases the timers") {
     session::Workspace workspace = Told(kStaged);
-    for (int i = 0; i < 10 && workspace.saved_run().lesson().narrator().active(); ++i) {
+    for (int i = 0; i < 10 && workspace.saved_run().lesson().lesson_runner().active(); ++i) {
         CHECK(workspace.saved_run().cluster().has_held_timers());
-        workspace.Apply(views::NarratorRequest{Navigation::kNext});
+        workspace.Apply(views::PageRequest{Navigation::kNext});
     }
     CHECK_FALSE(workspace.saved_run().cluster().has_held_timers());
     CHECK_FALSE(workspace.saved_run().document().modified());

@@ -45,7 +45,7 @@ session::Workspace AnswerRecord(std::optional<raft::Bug> bug) {
     workspace.Narrate();
     for (const auto& choices : Questions()) {
         while (workspace.saved_run().narration().state == State::kWaiting)
-            GoOn(workspace, views::NarratorRequest{});
+            GoOn(workspace, views::PageRequest{});
         REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
         const auto answer = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
             return choice.injected_bug && choice.injected_bug == bug;
@@ -64,7 +64,7 @@ session::Workspace AnswerRecord(std::optional<raft::Bug> bug) {
 
 TEST_CASE("your raft: after Back, the chosen rule is selected, and not marked as tried") {
     session::Workspace workspace = AnswerRecord(std::nullopt);
-    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+    workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBack});
     const auto choice = workspace.run().narration().choices.at(0);
     CHECK((choice.is_selected && !choice.was_chosen));
 }

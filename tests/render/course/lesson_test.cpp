@@ -26,7 +26,7 @@ namespace {
 using Intents = std::vector<Intent>;
 using Part = raft::sim::ScreenPart;
 using State = raft::course::Narration::State;
-using Navigation = NarratorRequest::Kind;
+using Navigation = PageRequest::Kind;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
@@ -49,8 +49,8 @@ struct Lesson : HeadlessScreen {
     }
 };
 
-const Intents kOn{NarratorRequest{Navigation::kNext}};
-const Intents kBack{NarratorRequest{Navigation::kBack}};
+const Intents kOn{PageRequest{Navigation::kNext}};
+const Intents kBack{PageRequest{Navigation::kBack}};
 
 }  // namespace
 
@@ -174,7 +174,7 @@ TEST_CASE("lesson: choosing a task's option restarts the task with that option")
         {.text = raft::LocalizedText("Empty entries"), .option_command = noop}};
     lesson.Show();
     CHECK(lesson.Press(ImGuiKey_1) ==
-          Intents{NarratorRequest{Navigation::kRetry}, raft::sim::Command(noop)});
+          Intents{PageRequest{Navigation::kRetry}, raft::sim::Command(noop)});
 }
 
 TEST_CASE("lesson: a closed vote can still be answered") {

@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-namespace raft::course::narrator_test {
+namespace raft::course::lesson_runner_test {
 
 namespace {
 
@@ -30,31 +30,31 @@ struct Student {
         : script(ScriptOf("cluster 5\ntimeout S1\nrun 50ms\n" + pages)) {
         Next();
     }
-    Narrator::Run run() { return {history, runner}; }
+    LessonRunner::Run run() { return {history, runner}; }
     void Next() {
         do {
-            narrator.Continue(run());
-        } while (narrator.CurrentNarration().state == State::kAnimating);
+            lesson_runner.Continue(run());
+        } while (lesson_runner.CurrentNarration().state == State::kAnimating);
     }
     void Select(std::initializer_list<std::size_t> choices) {
-        for (const std::size_t choice : choices) narrator.Answer(run(), choice);
+        for (const std::size_t choice : choices) lesson_runner.Answer(run(), choice);
         Next();
     }
     // Returns whether the task is complete after the commands.
     bool Do(std::initializer_list<const char*> lines) {
         for (const char* const line : lines) {
-            narrator.BeforeAct(run());
+            lesson_runner.BeforeAct(run());
             REQUIRE(history.Do(CommandOf(line)).ok());
-            narrator.AfterAct(run());
+            lesson_runner.AfterAct(run());
             history.ClearEvents();
         }
-        return narrator.CurrentNarration().state == State::kTaskDone;
+        return lesson_runner.CurrentNarration().state == State::kTaskDone;
     }
 
     sim::Script script;
     sim::History history{};
     sim::ScriptRunner runner{script};
-    Narrator narrator{script};
+    LessonRunner lesson_runner{script};
 };
 
 constexpr const char* kWhoCanWin =
@@ -69,19 +69,21 @@ constexpr const char* kFewServers =
 
 }  // namespace
 
-TEST_CASE("narrator: a question with several right choices needs exactly those") {
+TEST_CASE("lesson runner: a question with several right choices needs exactly those") {
     const auto verdict = [](std::initializer_list<std::size_t> choices) {
         Student student(kWhoCanWin);
         student.Select(choices);
-        const Narration::JudgedAnswer judged = student.narrator.CurrentNarration().judged_answer;
+        const Narration::JudgedAnswer judged =
+            student.lesson_runner.CurrentNarration().judged_answer;
         // The answer is given once: after any reply, on the page that explains it.
-        if (!student.narrator.CurrentNarration().feedback.empty()) {
+        if (!student.lesson_runner.CurrentNarration().feedback.empty()) {
             CHECK(judged.correct_answer.empty());
             student.Next();
         }
-        CHECK(student.narrator.CurrentNarration().judged_answer.correct_answer.english() ==
+        CHECK(student.lesson_runner.CurrentNarration().judged_answer.correct_answer.english() ==
               "S1; S3");
-        CHECK(student.narrator.answers().front().is_correct == (judged.verdict == Verdict::kRight));
+        CHECK(student.lesson_runner.answers().front().is_correct ==
+              (judged.verdict == Verdict::kRight));
         return judged.verdict;
     };
     CHECK(verdict({2, 0}) == Verdict::kRight);
@@ -92,75 +94,78 @@ TEST_CASE("narrator: a question with several right choices needs exactly those")
     Student watcher(kWhoCanWin);
     watcher.Next();
     watcher.Next();
-    CHECK(watcher.narrator.CurrentNarration().judged_answer.verdict == Verdict::kShown);
+    CHECK(watcher.lesson_runner.CurrentNarration().judged_answer.verdict == Verdict::kShown);
 }
 
-TEST_CASE("narrator: a missed choice is recorded as wrong") {
+TEST_CASE("lesson runner: a missed choice is recorded as wrong") {
     Student student(kWhoCanWin);
     student.Select({0});
-    const auto& answered = student.narrator.answers();
+    const auto& answered = student.lesson_runner.answers();
     REQUIRE(answered.size() == 1);
     CHECK_FALSE(answered.front().is_correct);
     CHECK(answered.front().choice_index.has_value());
 }
 
-TEST_CASE("narrator: the right step is confirmed after a wrong one, unless it was only shown") {
+TEST_CASE(
+    "lesson runner: the right step is confirmed after a wrong one, unless it was only shown") {
     for (const bool skips : {false, true}) {
         Student student(
             "ask \"Which?\" step\nchoice \"A\" wrong says \"No.\"\nchoice \"B\" right\nsay "
             "\"So.\"\n");
-        student.narrator.Answer(student.run(), 0);
+        student.lesson_runner.Answer(student.run(), 0);
         student.Next();
-        skips ? student.narrator.Continue(student.run())
-              : student.narrator.Answer(student.run(), 1);
-        CHECK(student.narrator.CurrentNarration().judged_answer.verdict ==
+        skips ? student.lesson_runner.Continue(student.run())
+              : student.lesson_runner.Answer(student.run(), 1);
+        CHECK(student.lesson_runner.CurrentNarration().judged_answer.verdict ==
               (skips ? Narration::Verdict::kNone : Narration::Verdict::kRight));
     }
 }
 
-TEST_CASE("narrator: the right step is confirmed at the first try, but not graded") {
+TEST_CASE("lesson runner: the right step is confirmed at the first try, but not graded") {
     Student student("ask \"Which?\" step\nchoice \"A\" wrong\nchoice \"B\" right\nsay \"So.\"\n");
-    student.narrator.Answer(student.run(), 1);
-    CHECK(student.narrator.CurrentNarration().judged_answer.verdict == Narration::Verdict::kRight);
-    CHECK(student.narrator.answers().empty());
+    student.lesson_runner.Answer(student.run(), 1);
+    CHECK(student.lesson_runner.CurrentNarration().judged_answer.verdict ==
+          Narration::Verdict::kRight);
+    CHECK(student.lesson_runner.answers().empty());
 }
 
-TEST_CASE("narrator: after a stray click, the question is asked again") {
+TEST_CASE("lesson runner: after a stray click, the question is asked again") {
     Student student("ask \"Who leads?\"\nchoice S1 right\nchoice other wrong says \"Not that.\"\n");
-    student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, 3, 0});
-    CHECK(student.narrator.CurrentNarration().judged_answer.correct_answer.empty());
+    student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, 3, 0});
+    CHECK(student.lesson_runner.CurrentNarration().judged_answer.correct_answer.empty());
     student.Next();
-    CHECK(student.narrator.CurrentNarration().state == State::kQuestion);
+    CHECK(student.lesson_runner.CurrentNarration().state == State::kQuestion);
 }
 
-TEST_CASE("narrator: only the kind of object that is asked for counts as an answer") {
+TEST_CASE("lesson runner: only the kind of object that is asked for counts as an answer") {
     constexpr Target kServer{TargetKind::kServer, 0, 0};
     constexpr Target kEntry{TargetKind::kEntry, 0, 1};
     const std::string other = "choice other wrong says \"No.\"\n";
     Student entries("put x 1\nrun 50ms\nask \"Which entry?\"\nchoice log S1 1 right\n" + other);
-    entries.narrator.AnswerByClick(entries.run(), kServer);
-    CHECK(entries.narrator.answers().empty());
+    entries.lesson_runner.AnswerByClick(entries.run(), kServer);
+    CHECK(entries.lesson_runner.answers().empty());
     Student servers("put x 1\nrun 50ms\nask \"Which server?\"\nchoice S1 right\n" + other);
-    servers.narrator.AnswerByClick(servers.run(), kEntry);
-    CHECK(servers.narrator.answers().at(0).is_correct);
+    servers.lesson_runner.AnswerByClick(servers.run(), kEntry);
+    CHECK(servers.lesson_runner.answers().at(0).is_correct);
 }
 
-TEST_CASE("narrator: feedback marks the wrong picks, and a partly right choice as such") {
+TEST_CASE("lesson runner: feedback marks the wrong picks, and a partly right choice as such") {
     Student student("ask \"Who?\"\nchoice S1 S2 right\nchoice other wrong says \"No.\"\n");
     for (const std::uint64_t slot : {0U, 3U})
-        student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, slot, 0});
+        student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, slot, 0});
     student.Next();
-    CHECK(student.narrator.CurrentNarration().wrong_targets ==
+    CHECK(student.lesson_runner.CurrentNarration().wrong_targets ==
           std::vector<Target>{{TargetKind::kServer, 3, 0}});
     student.Next();
-    CHECK(student.narrator.CurrentNarration().selected_targets.empty());
+    CHECK(student.lesson_runner.CurrentNarration().selected_targets.empty());
 
     Student cautious("ask \"How many?\"\nchoice \"1\" half says \"More.\"\nchoice \"2\" right\n");
-    cautious.narrator.Answer(cautious.run(), 0);
-    CHECK(cautious.narrator.CurrentNarration().judged_answer.choices.at(0).is_partly_right);
+    cautious.lesson_runner.Answer(cautious.run(), 0);
+    CHECK(cautious.lesson_runner.CurrentNarration().judged_answer.choices.at(0).is_partly_right);
 }
 
-TEST_CASE("narrator: a bound accepts a better solution, but not one that is patched afterwards") {
+TEST_CASE(
+    "lesson runner: a bound accepts a better solution, but not one that is patched afterwards") {
     CHECK(Student(kFewServers)
               .Do({"restart S2", "run 100ms", "crash S2", "restart S3", "run 100ms"}));
     CHECK_FALSE(Student(kFewServers)
@@ -171,44 +176,45 @@ TEST_CASE("narrator: a bound accepts a better solution, but not one that is patc
                          "put y 1 as C2", "run 1s"}));
 }
 
-TEST_CASE("narrator: after a wrong click and Back, the right click is graded") {
+TEST_CASE("lesson runner: after a wrong click and Back, the right click is graded") {
     Student student("ask \"Who leads?\"\nchoice S1 right\nchoice S2 wrong says \"Not S2.\"\n");
-    student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, 1, 0});
-    student.narrator.GoBack(student.run());
-    CHECK(student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, 0, 0}));
-    CHECK(student.narrator.CurrentNarration().judged_answer.verdict == Verdict::kRight);
-    CHECK_FALSE(student.narrator.answers().front().is_correct);
+    student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, 1, 0});
+    student.lesson_runner.GoBack(student.run());
+    CHECK(student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, 0, 0}));
+    CHECK(student.lesson_runner.CurrentNarration().judged_answer.verdict == Verdict::kRight);
+    CHECK_FALSE(student.lesson_runner.answers().front().is_correct);
 }
 
-TEST_CASE("narrator: servers are counted when the reply arrives, not when the goal is checked") {
+TEST_CASE(
+    "lesson runner: servers are counted when the reply arrives, not when the goal is checked") {
     Student student(kFewServers);
     for (const char* const line : {"restart S2", "restart S3", "restart S4", "run 100ms"})
         REQUIRE(student.history.Do(CommandOf(line)).ok());
     CHECK_FALSE(student.Do({"crash S4"}));
 }
 
-TEST_CASE("narrator: playback does not skip ahead to a held election timer") {
+TEST_CASE("lesson runner: playback does not skip ahead to a held election timer") {
     Student student(
         "hold election timers\nrun 100ms\ncrash S1\n"
         "task \"Elect one.\" until leader\ntimeout S2\nrun until leader\ndone\n");
     student.Do({"crash S5"});
     for (int frame = 0; frame < 6 * 60; ++frame)
-        student.narrator.Advance(student.run(), kSecond / 60);
+        student.lesson_runner.Advance(student.run(), kSecond / 60);
     CHECK(student.history.now() < 2 * kSecond);
 }
 
-TEST_CASE("narrator: a task allows a command that its solution schedules") {
+TEST_CASE("lesson runner: a task allows a command that its solution schedules") {
     const Student student("task \"Wipe.\" until S2 crashed\nat 1s wipe S2\ndone\n");
-    CHECK(student.narrator.WhyTaskForbids(CommandOf("wipe S2")).empty());
+    CHECK(student.lesson_runner.WhyTaskForbids(CommandOf("wipe S2")).empty());
 }
 
-TEST_CASE("narrator: the status line says why a goal is unmet, and when to reset") {
+TEST_CASE("lesson runner: the status line says why a goal is unmet, and when to reset") {
     const auto status = [](const std::string& pages, std::initializer_list<const char*> lines) {
         Student student(pages);
         REQUIRE_FALSE(student.Do(lines));
-        student.narrator.SetRunning(false);
-        student.narrator.Advance(student.run(), 6 * kSecond);
-        return student.narrator.CurrentNarration().unmet_goal_text.english();
+        student.lesson_runner.SetRunning(false);
+        student.lesson_runner.Advance(student.run(), 6 * kSecond);
+        return student.lesson_runner.CurrentNarration().unmet_goal_text.english();
     };
     const auto task = [](const std::string& goal) {
         return "task \"Do it.\" until " + goal + "\ndone\n";
@@ -228,14 +234,15 @@ TEST_CASE("narrator: the status line says why a goal is unmet, and when to reset
               .find("“x=7” was acknowledged, but fewer running servers") != std::string::npos);
 }
 
-TEST_CASE("narrator: an event that was undone does not count towards a goal") {
+TEST_CASE("lesson runner: an event that was undone does not count towards a goal") {
     Student student(
         "task \"Write.\" until answered and S2 crashed\nput x 1\ncrash S2\nrun 1s\ndone\n");
     CHECK_FALSE(student.Do({"run 1ms", "put x 1", "run 100ms", "goto 50.5ms", "crash S2"}));
     CHECK(student.Do({"put x 2", "run 100ms"}));
 }
 
-TEST_CASE("narrator: goals about the replying server, committed entries and a lasting leader") {
+TEST_CASE(
+    "lesson runner: goals about the replying server, committed entries and a lasting leader") {
     const auto task = [](const std::string& goal) {
         return Student("task \"Do it.\" until " + goal + "\ndone\n");
     };
@@ -248,10 +255,10 @@ TEST_CASE("narrator: goals about the replying server, committed entries and a la
     CHECK_FALSE(task("leader for 500ms").Do({"run 300ms", "timeout S2", "run 300ms"}));
 }
 
-TEST_CASE("narrator: a task refuses what it excludes, and commands that bypass the protocol") {
+TEST_CASE("lesson runner: a task refuses what it excludes, and commands that bypass the protocol") {
     Student student(kFewServers);
     const auto forbids = [&](const char* line) {
-        return !student.narrator.WhyTaskForbids(CommandOf(line)).empty();
+        return !student.lesson_runner.WhyTaskForbids(CommandOf(line)).empty();
     };
     CHECK_FALSE(forbids("restart S4"));
     CHECK(forbids("restart S5"));
@@ -262,34 +269,35 @@ TEST_CASE("narrator: a task refuses what it excludes, and commands that bypass t
     CHECK(forbids("given S1 term 9"));
 }
 
-TEST_CASE("narrator: a solved task ends within seconds, without the text about the old state") {
+TEST_CASE(
+    "lesson runner: a solved task ends within seconds, without the text about the old state") {
     Student student(
         "set election-timeout 20s..30s\nrun 100ms\ncrash S1\nsay \"Nobody leads.\"\n"
         "task \"Elect one.\" until leader\nhint \"Wait.\"\nrun until leader\ndone\n");
-    student.narrator.ShowHint();
+    student.lesson_runner.ShowHint();
     student.Do({"crash S2"});
     for (int frame = 0; frame < 6 * 60; ++frame) {
-        student.narrator.Advance(student.run(), kSecond / 60);
-        REQUIRE(student.narrator.CurrentNarration().unmet_goal_text.empty());
+        student.lesson_runner.Advance(student.run(), kSecond / 60);
+        REQUIRE(student.lesson_runner.CurrentNarration().unmet_goal_text.empty());
     }
-    const Narration done = student.narrator.CurrentNarration();
+    const Narration done = student.lesson_runner.CurrentNarration();
     CHECK(done.state == State::kTaskDone);
     CHECK(done.text.empty());
     CHECK(done.hints.empty());
 }
 
-TEST_CASE("narrator: a lesson ends with its main picture and the student's result") {
+TEST_CASE("lesson runner: a lesson ends with its main picture and the student's result") {
     Student student(std::string("show ring\n") + kWhoCanWin + "cluster 3\nshow logs\n" +
                     "task \"Crash S1.\" until S1 crashed\ncrash S1\ndone\n");
     student.Select({0, 2});
-    while (!student.narrator.ended()) student.Next();
-    const Narration end = student.narrator.CurrentNarration();
+    while (!student.lesson_runner.ended()) student.Next();
+    const Narration end = student.lesson_runner.CurrentNarration();
     CHECK(student.history.cluster().servers().size() == 5);
     CHECK(end.visible_parts == std::vector{sim::ScreenPart::kRing});
     CHECK(end.score.attempt_count == 2);
     CHECK(end.score.right_count == 1);
-    student.narrator.GoBack(student.run());
+    student.lesson_runner.GoBack(student.run());
     CHECK(student.history.cluster().servers().size() == 3);
 }
 
-}  // namespace raft::course::narrator_test
+}  // namespace raft::course::lesson_runner_test
