@@ -175,13 +175,14 @@ void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_sc
     print_line(raft::FormatText(
         options.target.empty() ? _("Is a violation reachable?") : _("Is this reachable: {what}?"),
         {{"what", options.target}}));
-    Print(WithOwnNames(job.Headline().In(options.language), job.query().cluster, options.language) +
+    Print(raft::explain::WithOwnNames(job.Headline().In(options.language), job.query().cluster,
+                                      options.language) +
           "\n");
     for (const std::string& line : job.ScopeNotes(options.language)) Print(line + "\n");
     if (!job.counterexample()) return;
     Print("\n" +
-          WithOwnNames(job.counterexample()->Text(options.language), job.query().cluster,
-                       options.language) +
+          raft::explain::WithOwnNames(job.counterexample()->Text(options.language),
+                                      job.query().cluster, options.language) +
           "\n");
     if (!options.output_path.empty())
         return print_line(raft::FormatText(_("To watch it, step by step: raftarium {file}"),

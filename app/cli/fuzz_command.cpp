@@ -151,7 +151,7 @@ std::vector<std::string> VerdictLines(const raft::verify::RuleSearch& search, La
 Json FailureJson(const FuzzCommandOptions& options, const raft::verify::RuleSearch& search) {
     const raft::verify::FailingRun& run = *search.run();
     std::vector<std::string> comments = VerdictLines(search, options.language);
-    for (const raft::LocalizedText& line : NumberedLines(run.counterexample.outline))
+    for (const raft::LocalizedText& line : raft::explain::NumberedLines(run.counterexample.outline))
         comments.push_back(line.In(options.language));
     std::vector<std::string> lines = run.counterexample.Lines(raft::verify::Captions::kNone);
     lines.resize(lines.size() - run.counterexample.restore_commands.size());  // End at the failure.
@@ -288,14 +288,14 @@ class FuzzCampaign {
             return translator_.Say(
                 _("{runs}, {rate} per second, {found} found"),
                 {{"runs", RunCountText()},
-                 {"rate", raft::sim::GroupDigits(static_cast<std::uint64_t>(rate))},
-                 {"found", raft::sim::GroupDigits(failure_count_)}});
+                 {"rate", raft::explain::GroupDigits(static_cast<std::uint64_t>(rate))},
+                 {"found", raft::explain::GroupDigits(failure_count_)}});
         });
     }
 
     [[nodiscard]] std::string RunCountText() const {
         return translator_.Say(run_count_ == 1 ? _("1 run") : _("{n} runs"),
-                               {{"n", raft::sim::GroupDigits(run_count_)}});
+                               {{"n", raft::explain::GroupDigits(run_count_)}});
     }
 
     [[nodiscard]] bool HasEnoughFailures() const {
@@ -327,14 +327,15 @@ class FuzzCampaign {
         const std::string outcome =
             failure_count_ == 0
                 ? translator_.Say(_("nothing found"))
-                : translator_.Say(_("{n} failed"), {{"n", raft::sim::GroupDigits(failure_count_)}});
+                : translator_.Say(_("{n} failed"),
+                                  {{"n", raft::explain::GroupDigits(failure_count_)}});
         std::array<char, 32> duration_text{};
         std::snprintf(duration_text.data(), duration_text.size(), "%.1f s", seconds);
         const std::string text = translator_.Say(
             options_.searches_rules() ? _("{runs}, {events} steps, {length}: {found}")
                                       : _("{runs}, {events} events, {length}: {found}"),
             {{"runs", RunCountText()},
-             {"events", raft::sim::GroupDigits(event_count_)},
+             {"events", raft::explain::GroupDigits(event_count_)},
              {"length", duration_text.data()},
              {"found", outcome}});
         const std::string prefix =
@@ -444,7 +445,7 @@ class FuzzCampaign {
     }
 
     const FuzzCommandOptions& options_;
-    raft::sim::Translator translator_{options_.language};
+    raft::explain::Translator translator_{options_.language};
     TerminationSignals signals_{};
     SeedRunner runner_{options_, signals_};
     const std::string command_ = ReproCommand(options_, std::nullopt);

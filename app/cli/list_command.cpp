@@ -56,7 +56,7 @@ std::vector<MsgId> TopicTitles() {
     return titles;
 }
 
-std::string ScenarioTable(const raft::sim::Translator& translator) {
+std::string ScenarioTable(const raft::explain::Translator& translator) {
     std::vector<std::vector<std::string>> rows;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()), ""});
@@ -162,7 +162,7 @@ Result<int> ListMain(CommandLine& args) {
 
     if (!args.operands().empty()) return ListSearchResults(args, json, output_path);
     if (json) return WriteOutput(output_path, ScenariosAsJson(), {}, "list.json");
-    const raft::sim::Translator translator(args.language());
+    const raft::explain::Translator translator(args.language());
     return WriteOutput(output_path, ScenarioTable(translator), {}, "list.txt");
 }
 

@@ -347,7 +347,7 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
     video.range_end = flags.to;
     video.page_range = flags.pages;
     video.narrated = video.narrated || video.page_range;
-    if (fixed_speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
+    if (fixed_speed) video.speed = raft::explain::SpeedFrom(*flags.speed);
     const bool is_gif = video.format == exports::VideoFormat::kGif;
     if (!args.HasFlag("--fps")) video.fps = views::DefaultFps(video.format);
     if (is_gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};
@@ -666,8 +666,8 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     if (written.ok() && !written.value()) return kExitInterrupted;
     if (!written.ok() && !CheckOutputOf(run, options)) return Error{written.error()};
     if (written.ok() && options.video)
-        Print(WithOwnNames(exports::AltTextOf(run.cluster(), options.language), run.cluster(),
-                           options.language) +
+        Print(raft::explain::WithOwnNames(exports::AltTextOf(run.cluster(), options.language),
+                                          run.cluster(), options.language) +
               "\n");
     if (!run.document().script_problem()) return 0;
     ReportError(raft::FormatText(_("{file}: {sentence}"),

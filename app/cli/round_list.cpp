@@ -25,12 +25,13 @@ class RoundWriter {
     // Returns the lines for the latest round of `history`; none if it repeats an idle one.
     std::string Add(raft::sim::History& history, session::EventFeed& feed) {
         const raft::sim::Cluster& cluster = history.cluster();
-        const raft::sim::StepCaption step = feed.DescribeStep(history, raft::sim::StepSize::kRound);
-        raft::LocalizedText large_line = ScriptTextOfStep(
+        const raft::explain::StepCaption step =
+            feed.DescribeStep(history, raft::sim::StepSize::kRound);
+        raft::LocalizedText large_line = raft::explain::ScriptTextOfStep(
             cluster, [&](raft::sim::EventId id) { return feed.Find(history, id); });
         const bool is_idle = step.is_idle && large_line.empty();
         if (large_line.empty()) large_line = step.sentence;
-        if (large_line.empty()) large_line = DescribeState(cluster);
+        if (large_line.empty()) large_line = raft::explain::DescribeState(cluster);
         round_count_ += 1;
         if (is_idle && large_line == idle_line_) {
             repeat_count_ += 1;
@@ -38,12 +39,13 @@ class RoundWriter {
         }
         std::string text = EndRepeats();
         if (is_idle) idle_line_ = large_line;
-        text += std::to_string(round_count_) + ". " + raft::sim::TimeText(history.now());
+        text += std::to_string(round_count_) + ". " + raft::explain::TimeText(history.now());
         if (const auto elapsed = step.ElapsedText(); !elapsed.empty())
             text += " (" + elapsed.In(language_) + ")";
         for (const raft::LocalizedText& line : {large_line, step.details}) {
             if (!line.empty())
-                text += "\n    " + WithOwnNames(line.In(language_), cluster, language_);
+                text +=
+                    "\n    " + raft::explain::WithOwnNames(line.In(language_), cluster, language_);
         }
         return text + "\n";
     }
@@ -69,9 +71,9 @@ class RoundWriter {
 }  // namespace
 
 std::string JumpSeparator(const raft::sim::History& history, raft::Language language) {
-    return raft::sim::Translator(language).Say(
+    return raft::explain::Translator(language).Say(
         _("--- back at {time}, on {branch}\n"),
-        {{"time", raft::sim::TimeText(history.now())},
+        {{"time", raft::explain::TimeText(history.now())},
          {"branch", history.branches()[history.branch()].name}});
 }
 
@@ -79,7 +81,7 @@ void ListRounds(raft::sim::History& history, raft::sim::ScriptRunner& runner,
                 raft::Language language, const std::function<void(std::string_view)>& emit) {
     constexpr std::size_t kRoundsMax = 10'000;
     session::EventFeed feed;
-    raft::sim::Notice notice;
+    raft::explain::Notice notice;
     RoundWriter writer(language);
     while (!runner.finished(history) && writer.round_count() < kRoundsMax && FlushStdout()) {
         const raft::sim::ForwardStep step(history, raft::sim::StepSize::kRound);

@@ -74,9 +74,9 @@ struct RunOptions {
 };
 
 // "   412.6 ms  S3 became leader of term 4."
-std::string EventLine(const raft::sim::Event& event, const raft::sim::Translator& translator) {
+std::string EventLine(const raft::sim::Event& event, const raft::explain::Translator& translator) {
     constexpr std::size_t kTimeWidth = 11;
-    std::string time = raft::sim::TimeText(event.at);
+    std::string time = raft::explain::TimeText(event.at);
     if (time.size() < kTimeWidth) time.insert(0, kTimeWidth - time.size(), ' ');
     return time + "  " + translator.Describe(event).text;
 }
@@ -85,7 +85,7 @@ std::string EventLine(const raft::sim::Event& event, const raft::sim::Translator
 std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& options) {
     std::string text;
     const std::vector<std::string> names = OwnNamesOf(history.cluster(), options.language);
-    const raft::sim::Translator translator(options.language, false, &names);
+    const raft::explain::Translator translator(options.language, false, &names);
     for (const raft::sim::Event& event : history.cluster().events()) {
         // A trace's servers do not run. These events are from the setup of the simulated ones.
         if (history.cluster().imported_trace() &&
@@ -94,7 +94,7 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
         if (options.json) {
             text += ToJsonLine(session::EventJson(event)) + "\n";
         } else if (options.print_all_events ||
-                   (!options.prints_summary && raft::sim::IsMajorEvent(event))) {
+                   (!options.prints_summary && raft::explain::IsMajorEvent(event))) {
             text += EventLine(event, translator) + "\n";
         }
     }
@@ -105,17 +105,18 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
 // Returns the short form of the run that leads to the current state, with one line for each step.
 std::string SummaryText(raft::sim::History& history, Language language) {
     std::string text;
-    for (const auto& line :
-         NumberedLines(Summarize(history, 0, history.cluster().last_event()).steps))
-        text += WithOwnNames(line.In(language), history.cluster(), language) + "\n";
+    for (const auto& line : raft::explain::NumberedLines(
+             raft::explain::Summarize(history, 0, history.cluster().last_event()).steps))
+        text += raft::explain::WithOwnNames(line.In(language), history.cluster(), language) + "\n";
     return text;
 }
 
 std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goal,
                          Language language) {
-    const auto explanation = ExplainWhyNot(history.cluster(), goal, &history);
+    const auto explanation = raft::explain::ExplainWhyNot(history.cluster(), goal, &history);
     return "\n" +
-           WithOwnNames(FormatWhyNotResult(explanation, language), history.cluster(), language) +
+           raft::explain::WithOwnNames(raft::explain::FormatWhyNotResult(explanation, language),
+                                       history.cluster(), language) +
            "\n";
 }
 
@@ -141,12 +142,12 @@ void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
 std::string StallLines(const raft::sim::Cluster& cluster, Language language) {
     const auto goal = OverdueGoal(cluster);
     if (!goal) return {};
-    raft::sim::WhyNotResult analysis = ExplainWhyNot(cluster, *goal);
+    raft::explain::WhyNotResult analysis = raft::explain::ExplainWhyNot(cluster, *goal);
     analysis.question =
         raft::FormatText(_("The run ends in a stall. {why}"), {{"why", analysis.question}});
     std::erase_if(analysis.preconditions, [](const auto& one) { return one.obstacles.empty(); });
-    const std::string text = FormatWhyNotResult(analysis, language);
-    return WithOwnNames(text, cluster, language);
+    const std::string text = raft::explain::FormatWhyNotResult(analysis, language);
+    return raft::explain::WithOwnNames(text, cluster, language);
 }
 
 // If `script` ends with a `why not` whose goal is unmet, says so; otherwise returns "". That is how
@@ -158,9 +159,10 @@ std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Clus
         if (!line.command.Is<raft::sim::Say>()) question = line.command.As<raft::sim::AskWhyNot>();
     }
     if (question == nullptr || question->goal == OverdueGoal(cluster)) return {};
-    const raft::sim::WhyNotResult analysis = ExplainWhyNot(cluster, question->goal);
+    const raft::explain::WhyNotResult analysis =
+        raft::explain::ExplainWhyNot(cluster, question->goal);
     if (!analysis.status.ok() || analysis.goal_reached) return {};
-    raft::LocalizedText summary = SummarizeWhyNot(analysis);
+    raft::LocalizedText summary = raft::explain::SummarizeWhyNot(analysis);
     // Without a fault or a setting to blame, the answer is the first step that is missing.
     const auto unmet = std::ranges::find_if(analysis.preconditions,
                                             [](const auto& one) { return !one.obstacles.empty(); });
@@ -172,7 +174,7 @@ std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Clus
     }
     const raft::LocalizedText text =
         raft::FormatText(_("The run ends with an unmet goal. {why}"), {{"why", summary}});
-    return WithOwnNames(text.In(language), cluster, language) + "\n";
+    return raft::explain::WithOwnNames(text.In(language), cluster, language) + "\n";
 }
 
 // Runs `script` and passes its output to `emit`. Returns why the script failed, or an empty text.
@@ -226,8 +228,8 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     auto problem = runner.TakeProblem();
     if (stop_reason == Stop::kFinished) problem = raft::sim::CheckScenes(script);
     if (!problem) return {};
-    return raft::LocalizedText(
-        WithOwnNames(problem->message.In(options.language), history.cluster(), options.language));
+    return raft::LocalizedText(raft::explain::WithOwnNames(problem->message.In(options.language),
+                                                           history.cluster(), options.language));
 }
 
 // Like `RunScript`, for `--rounds`.
@@ -238,8 +240,8 @@ raft::LocalizedText RunByRounds(const raft::sim::Script& script, const RunOption
     ListRounds(history, runner, options.language, emit);
     const auto problem = runner.problem() ? runner.problem() : raft::sim::CheckScenes(script);
     if (!problem) return {};
-    return raft::LocalizedText(
-        WithOwnNames(problem->message.In(options.language), history.cluster(), options.language));
+    return raft::LocalizedText(raft::explain::WithOwnNames(problem->message.In(options.language),
+                                                           history.cluster(), options.language));
 }
 
 // Writes `text` to the output file. If it is incomplete, it replaces no existing file.

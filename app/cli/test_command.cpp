@@ -177,7 +177,7 @@ class StageRunner {
         }
         if (undecided_runs_.count >= kUndecidedRunsToGiveUp && MostlyUndecided()) runner_.Stop();
         progress_.Update(
-            [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(totals_["runs"])); });
+            [&] { return NameOf(stage_) + (": " + raft::explain::GroupDigits(totals_["runs"])); });
         if (!has_failed) return;
         lock.unlock();
         const lab_tester::LabFinding finding = is_replay() ? lab_.Trace(run) : lab_.Shrink(run);
@@ -269,7 +269,7 @@ class StageRunner {
         }
         if (failure_count_ > 0 || has_repeated_warning_) return;
         const auto sum = [&](const char* name) {
-            return raft::FormatArg(name, raft::sim::GroupDigits(totals_[name]));
+            return raft::FormatArg(name, raft::explain::GroupDigits(totals_[name]));
         };
         const MsgId passed_message =
             undecided_runs_.count > 0
@@ -280,15 +280,16 @@ class StageRunner {
                               "crashes {crashes}; {simulated} simulated seconds.");
         const MsgId interrupted_message = _("{stage}: interrupted after {runs} runs.");
         campaign_.Report(
-            FormatText(runner_.interrupted() ? interrupted_message : passed_message,
-                       {{"stage", NameOf(stage_)},
-                        sum("runs"),
-                        {"passed", raft::sim::GroupDigits(totals_["runs"] - undecided_runs_.count)},
-                        sum("leaders"),
-                        sum("commits"),
-                        sum("crashes"),
-                        {"simulated", raft::sim::GroupDigits(totals_["milliseconds"] / 1000)},
-                        {"timings", lab_tester::LabRunner::kReplayTimingSeedCount}})
+            FormatText(
+                runner_.interrupted() ? interrupted_message : passed_message,
+                {{"stage", NameOf(stage_)},
+                 sum("runs"),
+                 {"passed", raft::explain::GroupDigits(totals_["runs"] - undecided_runs_.count)},
+                 sum("leaders"),
+                 sum("commits"),
+                 sum("crashes"),
+                 {"simulated", raft::explain::GroupDigits(totals_["milliseconds"] / 1000)},
+                 {"timings", lab_tester::LabRunner::kReplayTimingSeedCount}})
                 .In(language_) +
             "\n");
         if (runner_.ran_out_of_time()) {

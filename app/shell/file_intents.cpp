@@ -57,10 +57,10 @@ void Ask(views::UiState& ui, views::Confirmation confirmation) {
 
 void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& path,
                   const Result<Done>& result) {
-    if (!result.ok()) return workspace.Notify({result.error(), raft::sim::Tone::kBad});
+    if (!result.ok()) return workspace.Notify({result.error(), raft::explain::Tone::kBad});
     ui.last_export_path = path;
     workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
-                      raft::sim::Tone::kGood});
+                      raft::explain::Tone::kGood});
     // The dialog shows the result, which then needs no toast.
     if (ui.IsOpen(views::Dialog::kExport)) workspace.run().document().MarkNoticeOutdated();
 }
@@ -78,11 +78,11 @@ Result<Done> WriteExportScript(Run& run, views::UiState& ui, const views::Export
 void SaveScriptOfFigure(Workspace& workspace, views::UiState& ui,
                         const views::ExportRequest& request, const std::string& path) {
     const Result<Done> written = WriteExportScript(workspace.run(), ui, request, path);
-    if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
+    if (!written.ok()) return workspace.Notify({written.error(), raft::explain::Tone::kBad});
     workspace.Notify({raft::FormatText(_("Saved as {path}, and its script as {script}"),
                                        {{"path", ShownPath(request.options.output_path)},
                                         {"script", views::WithoutFolder(path)}}),
-                      raft::sim::Tone::kGood});
+                      raft::explain::Tone::kGood});
     workspace.run().document().MarkNoticeOutdated();  // The dialog shows it.
 }
 
@@ -97,7 +97,7 @@ bool FileWriter::MayWrite(const std::string& path, const views::Intent& intent,
     if (std::error_code error; !std::filesystem::exists(path, error)) return true;
     const std::string example = "new" + std::filesystem::path(path).extension().string();
     if (const auto check = session::CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
-        workspace.Notify({check.error(), raft::sim::Tone::kBad});
+        workspace.Notify({check.error(), raft::explain::Tone::kBad});
         return false;
     }
     if (question.empty()) return true;
@@ -126,14 +126,14 @@ void FileWriter::Handle(const views::SaveScript& save) const {
             {raft::FormatText(_("Save does not replace {path}, which was written or edited "
                                 "elsewhere. Choose another name."),
                               {{"path", ShownPath(path)}}),
-             raft::sim::Tone::kBad});
+             raft::explain::Tone::kBad});
     }
     if (!MayWrite(path, save, owner == session::FileOwner::kThisRun ? raft::MsgId() : kFileExists))
         return;
     if (const Result<Done> saved = workspace.SaveAs(path); !saved.ok())
-        return workspace.Notify({saved.error(), raft::sim::Tone::kBad});
+        return workspace.Notify({saved.error(), raft::explain::Tone::kBad});
     workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
-                      raft::sim::Tone::kGood});
+                      raft::explain::Tone::kGood});
     ui.Close(views::Dialog::kSave);
 }
 

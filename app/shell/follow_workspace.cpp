@@ -121,7 +121,7 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
 
 void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {
     constexpr raft::sim::Micros kShownTime = 8 * raft::sim::kSecond;
-    const raft::sim::Notice& notice = document.notice();
+    const raft::explain::Notice& notice = document.notice();
     auto& shown = ui.view_state.Of<ShownNotice>();
     if (!notice.may_contain_path || notice.is_outdated) {
         shown = {};
@@ -129,7 +129,7 @@ void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elap
         shown = {notice.text, ui.page};
     } else {
         if (ui.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
-            notice.tone != raft::sim::Tone::kBad)
+            notice.tone != raft::explain::Tone::kBad)
             shown.age += elapsed;
         if (shown.page != ui.page || shown.age > kShownTime) document.MarkNoticeOutdated();
     }

@@ -84,14 +84,15 @@ std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& s
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
-    return views::VideoCaptionText({{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
-                                    app_state.history.cluster(),
-                                    app_state,
-                                    raft::sim::Translator(ui.language, ui.uses_classroom_names,
-                                                          &app_state.figure_settings->server_names),
-                                    ui,
-                                    intents},
-                                   step);
+    return views::VideoCaptionText(
+        {{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
+         app_state.history.cluster(),
+         app_state,
+         raft::explain::Translator(ui.language, ui.uses_classroom_names,
+                                   &app_state.figure_settings->server_names),
+         ui,
+         intents},
+        step);
 }
 
 void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,

@@ -67,7 +67,8 @@ std::vector<std::string> PresenterNotes(const Run& run, bool is_moving, raft::La
                 raft::FormatText(_("Answer: {answer}"), {{"answer", choice->text}}).In(language));
         }
     }
-    for (std::string& note : notes) note = WithOwnNames(note, run.cluster(), language);
+    for (std::string& note : notes)
+        note = raft::explain::WithOwnNames(note, run.cluster(), language);
     return notes;
 }
 

@@ -91,7 +91,7 @@ void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
     }
     DeliverLink(link, medium, ui,
                 raft::FormatText(_("Copied a link that opens this run, paused at {time}."),
-                                 {{"time", raft::sim::TimeText(run.cluster().now())}}));
+                                 {{"time", raft::explain::TimeText(run.cluster().now())}}));
 }
 
 }  // namespace app::shell

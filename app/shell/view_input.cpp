@@ -71,7 +71,7 @@ views::RecentItem ItemOf(const session::AutosaveRecord& record) {
         .title = record.last_actions,
         .details = {record.origin_title,
                     raft::FormatText(_("A run of {time}"),
-                                     {{"time", raft::sim::TimeText(record.duration)}})},
+                                     {{"time", raft::explain::TimeText(record.duration)}})},
         .saved_at =
             FormatUtc(saved_at, saved_at / 86'400 == session::Today() ? "%H:%M" : "%Y-%m-%d"),
         .is_from_course = record.is_from_course};
@@ -154,7 +154,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
             document.script_problem() ? document.script_problem()->message : raft::LocalizedText(),
         .playing = run.playing(),
         .auto_speed = document.auto_speed(),
-        .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
+        .speed = paced ? raft::explain::TypicalAutoSpeed(run.cluster()) : run.speed(),
         .at_end = document.at_end(),
         .notice = document.notice(),
         .narration = run.narration(),

@@ -24,7 +24,7 @@ LocalizedText MissingKeys(const TraceRun& run, std::string_view keys) {
     for (const std::string_view key : SplitWords(keys)) {
         if (!run.keys.contains(key)) missing.emplace_back('"' + std::string(key) + '"');
     }
-    return sim::JoinWithAnd(missing);
+    return explain::JoinWithAnd(missing);
 }
 
 LocalizedText MissingKeys(const TraceRun& run, Property property) {
@@ -50,7 +50,7 @@ std::vector<LocalizedText> NotChecked(const TraceRun& run) {
     for (const auto& [unused, group] : checks_by_keys) {
         sentences.push_back(
             FormatText(_("Not checked without {keys}: {checks}."),
-                       {{"keys", group.first}, {"checks", sim::JoinWithAnd(group.second)}}));
+                       {{"keys", group.first}, {"checks", explain::JoinWithAnd(group.second)}}));
     }
     if (run.keys.contains("members") && run.members.empty()) {
         sentences.push_back(FormatText(
@@ -124,7 +124,7 @@ static LocalizedText ConclusionWithoutDoubts(const TraceRun& run) {
                       : held.size() > 1  ? _("{properties} hold in this run.")
                       : held.size() == 1 ? _("{properties} holds in this run.")
                                          : _("No property was checked."),
-                      {{"properties", sim::JoinWithAnd(held)}});
+                      {{"properties", explain::JoinWithAnd(held)}});
 }
 
 LocalizedText Conclusion(const TraceRun& run) {

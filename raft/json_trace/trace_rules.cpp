@@ -344,7 +344,7 @@ class RuleChecker {
                            {"term", commit.event.term},
                            {"index", commit.entry.index},
                            {"old", commit.entry.term},
-                           {"lacking", sim::JoinWithAnd(names)}}));
+                           {"lacking", explain::JoinWithAnd(names)}}));
     }
 
     const TraceRun& run_;

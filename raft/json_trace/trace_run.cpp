@@ -32,7 +32,7 @@ LocalizedText TraceRun::WithNames(const LocalizedText& text) const {
     for (std::size_t i = 0; i < Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
         named.Write(language,
-                    sim::Translator(language, false, &server_names).Relabel(text.In(language)));
+                    explain::Translator(language, false, &server_names).Relabel(text.In(language)));
     }
     return named;
 }

@@ -18,6 +18,7 @@ namespace render::views {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
 
 constexpr int kCtrl = ImGuiMod_Ctrl;
@@ -130,16 +131,19 @@ ActionSpec WithScope(ActionScope scope, ActionSpec spec) {
 
 // The speed that Faster and Slower start from.
 double FixedSpeed(const View& view) {
-    return sim::ToDouble(view.app_state.auto_speed ? sim::kSpeedDefault : view.app_state.speed);
+    return explain::ToDouble(view.app_state.auto_speed ? explain::kSpeedDefault
+                                                       : view.app_state.speed);
 }
 
 void AppendSpeedActions(std::vector<ActionSpec>& specs) {
-    specs.push_back(MakeAction(
-        _("Faster"), _("Increase the playback speed."), {'+'},
-        [](const View& view) { view.PostIntent(SetSpeed{raft::sim::Faster(FixedSpeed(view))}); }));
-    specs.push_back(MakeAction(
-        _("Slower"), _("Decrease the playback speed."), {'-'},
-        [](const View& view) { view.PostIntent(SetSpeed{raft::sim::Slower(FixedSpeed(view))}); }));
+    specs.push_back(
+        MakeAction(_("Faster"), _("Increase the playback speed."), {'+'}, [](const View& view) {
+            view.PostIntent(SetSpeed{raft::explain::Faster(FixedSpeed(view))});
+        }));
+    specs.push_back(
+        MakeAction(_("Slower"), _("Decrease the playback speed."), {'-'}, [](const View& view) {
+            view.PostIntent(SetSpeed{raft::explain::Slower(FixedSpeed(view))});
+        }));
     specs.push_back(MakeAction(_("Automatic speed"),
                                _("Pass quickly over waiting, and slow down for events."), {},
                                PostsIntent(SetAutoSpeed{})));
@@ -443,7 +447,7 @@ std::vector<ActionSpec> ViewActions() {
             [=](const View& view) { PutOnStage(view.ui, kind); }, {},
             [=](const UiState& ui) { return ui.stage_view == kind; }));
     }
-    for (const raft::sim::RuleHandler& handler : raft::sim::RuleHandlers()) {
+    for (const raft::explain::RuleHandler& handler : raft::explain::RuleHandlers()) {
         specs.push_back(MakeAction(handler.name, _("Show these rules in the Rules panel."), {},
                                    [&handler](const View& view) {
                                        if (!Shows(view.ui, ViewById("rules")))
@@ -494,7 +498,7 @@ std::vector<ActionSpec> AppearanceActions() {
         WithId(Action::kLanguage,
                MakeAction(_("Language: English / Chinese"), _("Switch the interface language."), {},
                           [](const View& view) {
-                              view.ui.language = raft::sim::NextLanguage(view.ui.language);
+                              view.ui.language = raft::explain::NextLanguage(view.ui.language);
                           })),
         Switch(_("Classroom names"),
                _("Name the servers after students, and call the leader the class monitor."),

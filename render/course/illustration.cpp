@@ -97,7 +97,7 @@ void DrawPlayedServer(const View& view, const Rect& area) {
     const raft::sim::InFlightMessage* const in_flight_message = FlightAt(view.cluster, target);
     std::vector<raft::LocalizedText> lines;
     if (in_flight_message != nullptr) {
-        lines = raft::sim::ParaphraseMessage(in_flight_message->message);
+        lines = raft::explain::ParaphraseMessage(in_flight_message->message);
         lines.insert(lines.begin(), raft::FormatText(_("term {term}"),
                                                      {{"term", in_flight_message->message.term}}));
     }

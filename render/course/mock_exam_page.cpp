@@ -184,7 +184,7 @@ void DescribeMistakes(Form& form, const Question& question, const std::vector<bo
 }
 
 // An explanation is one paragraph, as an answer key needs it. Here, each step of a run that
-// `raft::sim::NumberedLines` has numbered gets its own.
+// `raft::explain::NumberedLines` has numbered gets its own.
 void DescribeExplanation(Form& form, const Question& question) {
     std::string rest = question.explanation.In(form.view.ui.language);
     for (int step = 1; !rest.empty(); ++step) {

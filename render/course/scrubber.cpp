@@ -15,14 +15,14 @@ namespace render::views {
 
 namespace {
 
-using raft::sim::Fact;
+using raft::explain::Fact;
 
 constexpr MsgId kScrubberName{_("Replay from the previous page")};
 
 // Returns the sentence for `milestone`, or "" if it is about something that the lesson hides.
 std::string SentenceInLesson(const View& view, const Fact& milestone) {
     using enum raft::sim::ScreenPart;
-    using namespace raft::sim::facts;
+    using namespace raft::explain::facts;
     const auto without_term = [&](const MsgId& text) {
         return view.translator.Say(text, {{"server", view.translator.Server(milestone.server())}});
     };
@@ -41,7 +41,7 @@ std::string SentenceInLesson(const View& view, const Fact& milestone) {
     if (milestone.Is<VoteDenied, Appended, Replicated, Overwritten, SnapshotInstalled>() &&
         !view.Shows(kLogs))
         return {};
-    return view.translator.Say(DescribeFact(milestone).WithExplanation());
+    return view.translator.Say(raft::explain::DescribeFact(milestone).WithExplanation());
 }
 
 // Returns the fractions of the milestones on the scrubber, in ascending order.

@@ -172,7 +172,8 @@ Rect FreeCornerOf(const Rect& box, const DisplayList* drawing, const SlideLayout
 
 }  // namespace
 
-SlideContent SlideContentOf(const Narration& narration, const raft::sim::Translator& translator) {
+SlideContent SlideContentOf(const Narration& narration,
+                            const raft::explain::Translator& translator) {
     const bool is_moving = narration.state == Narration::State::kAnimating;
     // On the way to a page, `narration` has that page's slide and the previous page's number.
     SlideContent slide{

@@ -92,7 +92,7 @@ struct SlideLayout {
 
 // Returns the content of the page that `narration` describes, without its picture.
 [[nodiscard]] SlideContent SlideContentOf(const raft::course::Narration& narration,
-                                          const raft::sim::Translator& translator);
+                                          const raft::explain::Translator& translator);
 
 // Draws `slide` from the origin, without a background. `size` is `kSlideSize`, except on an upright
 // phone: a slide that is higher than wide has its choices below the picture.

@@ -195,8 +195,8 @@ void DescribeEvidence(Form& form) {
     AddPropertyList(form, property);
     form.Heading(raft::NamesOf(property));
     form.Paragraph(view.translator.Say(statement.text));
-    const raft::sim::RuleSource source{property <= Property::kStateMachineSafety ? 3 : 0,
-                                       statement.paper_sections};
+    const raft::explain::RuleSource source{property <= Property::kStateMachineSafety ? 3 : 0,
+                                           statement.paper_sections};
     form.Note(view.translator.Say(_("Raft paper, {section}"),
                                   {{"section", Cite(source, view.translator.language())}}));
     if (property == Property::kLinearizability) {

@@ -228,8 +228,8 @@ void ProposeExportContent(const View& view) {
     }
 }
 
-PanelWording WordingOfFact(const raft::sim::Fact& fact) {
-    return {TitleOfFact(fact), DescribeFact(fact).sentence};
+PanelWording WordingOfFact(const raft::explain::Fact& fact) {
+    return {raft::explain::TitleOfFact(fact), raft::explain::DescribeFact(fact).sentence};
 }
 
 OfferedMoment WordedMoment(const View& view, raft::sim::EventId event, Micros at,
@@ -295,10 +295,10 @@ void ListMoments(const View& view, ExportRange& range) {
     const raft::sim::History& history = view.app_state.history;
     const bool hides_future = view.app_state.narration.has_unseen_future;
     std::vector<OfferedMoment>& moments = range.moments;
-    const raft::sim::BranchMilestones& milestones = MilestonesOf(view);
+    const raft::explain::BranchMilestones& milestones = MilestonesOf(view);
     std::optional<Micros> election_start;
     for (const auto& milestone : hides_future ? milestones.past() : milestones.all()) {
-        using namespace raft::sim::facts;
+        using namespace raft::explain::facts;
         // One event is one picture, however many facts it has.
         if (moments.empty() || moments.back().event != milestone.event)
             moments.push_back(

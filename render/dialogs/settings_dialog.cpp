@@ -35,7 +35,7 @@ void DescribeSettings(Form& form) {
     form.Group(_("Language"));
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
-        form.OneOf(raft::sim::kLanguageName.In(language), ui.language, language);
+        form.OneOf(raft::explain::kLanguageName.In(language), ui.language, language);
     }
     form.Group(_("Server names"));
     form.OneOf(_("S1, S2, …"), ui.uses_classroom_names, false);

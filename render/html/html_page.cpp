@@ -97,7 +97,7 @@ void AnnounceEvents(const View& view) {
         std::exchange(state.last_announced_event, recent_events.last_event_id());
     if (!has_news || AnnouncesCaption(view) || !view.ui.caption_open) return;
     std::vector<const std::string*> sentences;
-    for (const raft::sim::EventLine& line : recent_events.Lines(false, view.translator)) {
+    for (const raft::explain::EventLine& line : recent_events.Lines(false, view.translator)) {
         // The texts of pages are events too.
         if (line.event.id > last && !std::holds_alternative<raft::sim::SayEvent>(line.event.body))
             sentences.push_back(&line.sentence);

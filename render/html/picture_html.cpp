@@ -380,7 +380,7 @@ std::vector<std::string> MessageItems(const View& view) {
             AppendClause(view, text,
                          view.translator.Say(_("term {term}"),
                                              {{"term", std::to_string(flight.message.term)}}));
-            for (const raft::LocalizedText& line : raft::sim::ParaphraseMessage(flight.message))
+            for (const raft::LocalizedText& line : raft::explain::ParaphraseMessage(flight.message))
                 AppendClause(view, text, view.translator.Say(line));
         }
         if (is_focused) {

@@ -25,14 +25,14 @@ namespace render::views {
 
 namespace {
 
-using raft::sim::RuleBox;
-using raft::sim::RuleEdit;
-using raft::sim::RuleSpec;
+using raft::explain::RuleBox;
+using raft::explain::RuleEdit;
+using raft::explain::RuleSpec;
 using raft::verify::RuleVerdict;
 
 struct RulesPageState {
-    std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
-    bool is_large = false;                       // The answer fills the page.
+    std::optional<raft::explain::Rule> open_rule{};  // The rule whose alternatives are listed.
+    bool is_large = false;                           // The answer fills the page.
     std::size_t slide = 0;          // Of a large answer: 0 for the verdict, then the steps.
     bool combines = false;          // A change is added to the others, and does not replace them.
     raft::Bug last_chosen{};        // It stays when `combines` is turned off.
@@ -44,9 +44,9 @@ struct RulesPageState {
 
 // ---- The rules ----
 
-std::vector<const RuleEdit*> AlternativesTo(raft::sim::Rule rule) {
+std::vector<const RuleEdit*> AlternativesTo(raft::explain::Rule rule) {
     std::vector<const RuleEdit*> edits;
-    for (const RuleEdit& edit : raft::sim::RuleEdits()) {
+    for (const RuleEdit& edit : raft::explain::RuleEdits()) {
         if (edit.rule == rule) edits.push_back(&edit);
     }
     return edits;
@@ -79,12 +79,12 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
 
 // Returns the source of `rule`, without what the heading of its box says.
 std::string SourceOf(const View& view, const RuleSpec& rule, const RuleBox& box) {
-    raft::sim::RuleSource source = rule.citation;
+    raft::explain::RuleSource source = rule.citation;
     if (source.figure_number == box.citation.figure_number) source.figure_number = 0;
     return Cite(source, view.ui.language);
 }
 
-std::string TextOfField(const View& view, const raft::sim::RuleField& field) {
+std::string TextOfField(const View& view, const raft::explain::RuleField& field) {
     return raft::FormatText(_("{name}: {meaning}", "a field of an RPC"),
                             {{"name", std::string_view(field.name)}, {"meaning", field.text}})
         .In(view.ui.language);
@@ -92,7 +92,7 @@ std::string TextOfField(const View& view, const raft::sim::RuleField& field) {
 
 void DescribeRule(Form& form, const RuleSpec& rule, const RuleBox& box) {
     const View& view = form.view;
-    std::optional<raft::sim::Rule>& open_rule = view.ViewState<RulesPageState>().open_rule;
+    std::optional<raft::explain::Rule>& open_rule = view.ViewState<RulesPageState>().open_rule;
     const std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);
     if (view.ui.requested_rule_id == rule.id) {
         view.ui.requested_rule_id.clear();
@@ -127,7 +127,7 @@ bool IsBasic(const RuleBox& box) {
 
 // Adds the basic boxes, or the others, in two columns.
 void DescribeBoxes(Form& form, bool is_basic) {
-    static const std::vector<RuleBox> kBoxes = raft::sim::RuleBoxes();
+    static const std::vector<RuleBox> kBoxes = raft::explain::RuleBoxes();
     // A box's column depends on its number of lines, so that no click moves it to another.
     std::array<std::vector<const RuleBox*>, 2> columns;
     std::array<std::size_t, 2> line_counts{};
@@ -146,7 +146,7 @@ void DescribeBoxes(Form& form, bool is_basic) {
             if (!box->fields.empty() && form.BeginFold({.title = _("Variables and fields"),
                                                         .is_compact = true,
                                                         .id = std::string("fields-") + box->id})) {
-                for (const raft::sim::RuleField& field : box->fields)
+                for (const raft::explain::RuleField& field : box->fields)
                     form.Paragraph(TextOfField(form.view, field), {.is_small = true});
                 form.EndFold();
             }
@@ -280,7 +280,7 @@ void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t
 }
 
 void DescribeStep(Form& form, const raft::verify::FailingRun& run, std::size_t index) {
-    const raft::sim::SummaryStep& step = run.counterexample.outline[index];
+    const raft::explain::SummaryStep& step = run.counterexample.outline[index];
     const bool diverges = !step.correct_text.empty();
     const bool is_announced = form.view.ViewState<RulesPageState>().is_large;
     form.Paragraph(std::to_string(index + 1) + ". " + form.view.translator.Say(step.text),
@@ -557,7 +557,7 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "sheet"}, {"style", "font:8.5pt/1.2 sans-serif;color:#000"}});
     html.Add("h2", view.Say(_("Rules of Raft")), {{"style", "font-size:14pt;margin:0 0 6pt"}});
     html.Open("div", {{"style", "columns:2"}});
-    for (const RuleBox& box : raft::sim::RuleBoxes()) {
+    for (const RuleBox& box : raft::explain::RuleBoxes()) {
         const auto is_changed = [&](const RuleSpec& rule) {
             return std::ranges::any_of(AlternativesTo(rule.rule), is_chosen);
         };
@@ -566,7 +566,7 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
                   {{"style", "break-inside:avoid;border:.5pt solid;padding:4pt;margin:0 0 5pt"}});
         html.Add("b", view.Say(box.name));
         html.Add("small", " " + Cite(box.citation, view.ui.language));
-        for (const raft::sim::RuleField& field : box.fields)
+        for (const raft::explain::RuleField& field : box.fields)
             html.Add("div", TextOfField(view, field), {{"style", "font-size:7.5pt"}});
         for (const RuleSpec& rule : box.rules) {
             std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);

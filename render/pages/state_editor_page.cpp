@@ -28,14 +28,16 @@ namespace render::views {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
+namespace verify = raft::verify;
 using raft::verify::EntryFate;
 using raft::verify::KeySection;
 using raft::verify::Reconstruction;
-using sim::TableColumn;
+using verify::TableColumn;
 using RuleField = sim::BrokenRule::Place::Field;
 
-constexpr std::array<MsgId, sim::kTableColumnCount> kColumnTitles{
+constexpr std::array<MsgId, verify::kTableColumnCount> kColumnTitles{
     _("Server"), _("Log"), _("Term"), _("Vote"), _("Commit", "a column with commitIndex")};
 
 const MsgId& ColumnTitle(TableColumn column) {
@@ -50,18 +52,18 @@ struct EditorCell {
 };
 
 // The leader of term 2 has not yet replaced an entry that S3 has from term 1.
-sim::StateTable ExampleTable() {
-    sim::StateTable table{.rows = {}};
+verify::StateTable ExampleTable() {
+    verify::StateTable table{.rows = {}};
     for (const char* const log : {"1 1 2 2", "1 1 2", "1 1 1"})
         table.rows.emplace_back()[TableColumn::kLog] = log;
     return table;
 }
 
 // Returns `table` as `UiState::state_editor_cells`.
-std::vector<std::string> SavedCellsOf(const sim::StateTable& table) {
+std::vector<std::string> SavedCellsOf(const verify::StateTable& table) {
     if (table == ExampleTable()) return {};
     std::vector<std::string> cells{table.first_index};
-    for (const sim::TableRow& row : table.rows) {
+    for (const verify::TableRow& row : table.rows) {
         cells.insert(cells.end(), row.cells.begin(), row.cells.end());
         cells.emplace_back(sim::NameOf(row.role));
     }
@@ -69,13 +71,13 @@ std::vector<std::string> SavedCellsOf(const sim::StateTable& table) {
 }
 
 // The inverse of `SavedCellsOf`. Ignores an incomplete row, and rows beyond the limit.
-sim::StateTable TableOfSavedCells(const std::vector<std::string>& cells) {
-    constexpr std::size_t kCellsPerRow = sim::kTableColumnCount + 1;
+verify::StateTable TableOfSavedCells(const std::vector<std::string>& cells) {
+    constexpr std::size_t kCellsPerRow = verify::kTableColumnCount + 1;
     if (cells.size() <= kCellsPerRow) return ExampleTable();
     auto next = cells.begin();
-    sim::StateTable table{.first_index = *next++};
-    table.rows.resize(std::min((cells.size() - 1) / kCellsPerRow, sim::kTableRowsMax));
-    for (sim::TableRow& row : table.rows) {
+    verify::StateTable table{.first_index = *next++};
+    table.rows.resize(std::min((cells.size() - 1) / kCellsPerRow, verify::kTableRowsMax));
+    for (verify::TableRow& row : table.rows) {
         for (std::string& cell : row.cells) cell = *next++;
         for (const raft::Role role : {raft::Role::kCandidate, raft::Role::kLeader}) {
             if (*next == sim::NameOf(role)) row.role = role;
@@ -87,25 +89,25 @@ sim::StateTable TableOfSavedCells(const std::vector<std::string>& cells) {
 
 // A table, and what follows from it.
 struct EditorDraft {
-    sim::StateTable table{};
+    verify::StateTable table{};
     // Before the last paste, removal, load or clearing.
-    std::optional<sim::StateTable> undo_table{};
-    std::optional<sim::PasteResult> last_paste{};  // Until the next of those, or Run.
-    std::optional<sim::StateTable> last_parsed_table{};
-    sim::ParsedTable parsed{};
+    std::optional<verify::StateTable> undo_table{};
+    std::optional<verify::PasteResult> last_paste{};  // Until the next of those, or Run.
+    std::optional<verify::StateTable> last_parsed_table{};
+    verify::ParsedTable parsed{};
 };
 
 struct EditorState {
     EditorDraft cluster_draft{};  // Kept while the page is closed.
     EditorDraft disk_draft{};
-    sim::StateTable on_disk_table{};  // What the disks hold.
+    verify::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
     std::vector<sim::Command> edit_commands{};
 
-    std::optional<sim::StateTable> loaded_table{};  // Of the open cluster, as last loaded.
+    std::optional<verify::StateTable> loaded_table{};  // Of the open cluster, as last loaded.
     raft::verify::TableOrigin loaded_origin{};
-    std::optional<sim::StateTable> reconstructed_table{};  // Of `AnalysisJobs::reconstruction`.
-    bool is_optimized = false;                             // See `sim::ScriptOfTable`.
+    std::optional<verify::StateTable> reconstructed_table{};  // Of `AnalysisJobs::reconstruction`.
+    bool is_optimized = false;                                // See `verify::ScriptOfTable`.
 
     std::optional<EditorCell> focus{};  // The cell that has the caret, or is about to get it.
     bool is_focus_pending = false;      // `focus` has yet to take the keyboard.
@@ -131,18 +133,18 @@ std::vector<std::string> DisplayNames(const View& view) {
 
 bool IsTooLongToEdit(const sim::Server& server) {
     const raft::Log& log = server.disk().durable().log;
-    return log.last_index() - log.base().index > sim::kTableEntriesMax;
+    return log.last_index() - log.base().index > verify::kTableEntriesMax;
 }
 
-sim::StateTable TableOfDisks(const View& view) {
-    sim::StateTable table{.rows = {}};
+verify::StateTable TableOfDisks(const View& view) {
+    verify::StateTable table{.rows = {}};
     for (const sim::Server& server : view.cluster.servers()) {
         const raft::DiskState& disk = server.disk().durable();
         const bool has_vote =
             disk.hard_state.voted_for && view.cluster.Has(*disk.hard_state.voted_for);
         table.rows.push_back(
             {{view.translator.Server(server.id()),
-              IsTooLongToEdit(server) ? "" : sim::LogCellText(disk.log),
+              IsTooLongToEdit(server) ? "" : verify::LogCellText(disk.log),
               std::to_string(disk.hard_state.term),
               has_vote ? view.translator.Server(*disk.hard_state.voted_for) : "-"}});
     }
@@ -151,18 +153,19 @@ sim::StateTable TableOfDisks(const View& view) {
 
 // Sets `state.edit_commands`, and tries them on a copy of the cluster.
 void PlanDiskEdits(const View& view, EditorState& state) {
-    sim::ParsedTable& parsed = state.disk_draft.parsed;
+    verify::ParsedTable& parsed = state.disk_draft.parsed;
     parsed.broken_rules.clear();
-    std::erase_if(parsed.errors,
-                  [](const sim::TableError& error) { return error.column == TableColumn::kName; });
+    std::erase_if(parsed.errors, [](const verify::TableError& error) {
+        return error.column == TableColumn::kName;
+    });
     state.edit_commands.clear();
     sim::Cluster trial_cluster = view.cluster;
     trial_cluster.SetRecording(false);
     for (std::size_t row = 0; row < parsed.servers.size(); ++row) {
         const sim::Server& server = view.cluster.servers()[row];
         sim::GivenServer& given = parsed.servers[row];
-        std::vector<sim::TableError> ignored_errors;
-        given.log = sim::ParseLogCell(state.disk_draft.table, row, ignored_errors);
+        std::vector<verify::TableError> ignored_errors;
+        given.log = verify::ParseLogCell(state.disk_draft.table, row, ignored_errors);
         given.first_index = server.disk().durable().log.first_index();
         const auto is_changed = [&](TableColumn column) {
             return state.disk_draft.table.rows[row][column] !=
@@ -225,7 +228,7 @@ class StateEditorPage {
             table_ = TableOfSavedCells(view_.ui.state_editor_cells);
         if (is_opening) Open();
         // Only edits are saved: a drawing that `Open` has loaded must give way to the next one.
-        const sim::StateTable unedited_table = table_;
+        const verify::StateTable unedited_table = table_;
         if (!is_opening && view_.ui.dialogs.empty()) HandleEditorKeys();
         Parse();
         FollowReconstruction();
@@ -233,7 +236,7 @@ class StateEditorPage {
         focus_request_ =
             std::exchange(state_.is_focus_pending, false) ? state_.focus : std::nullopt;
         ShowForm(view_, {"state-editor", page}, [&](Form& form) { Describe(form); });
-        if (new_row_ != sim::TableRow()) table_.rows.push_back(new_row_);
+        if (new_row_ != verify::TableRow()) table_.rows.push_back(new_row_);
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
         if (!edits_disks_ && table_ != unedited_table)
@@ -249,8 +252,8 @@ class StateEditorPage {
         if (edits_disks_) {
             draft_ = {.table = state_.on_disk_table = TableOfDisks(view_)};
         } else if (view_.cluster.is_draw_only() &&
-                   (table_ == sim::StateTable() || view_.ui.state_editor_cells.empty())) {
-            table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
+                   (table_ == verify::StateTable() || view_.ui.state_editor_cells.empty())) {
+            table_ = verify::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
         ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
     }
@@ -267,12 +270,12 @@ class StateEditorPage {
     void Parse() {
         if (draft_.last_parsed_table == table_) return;
         draft_.last_parsed_table = table_;
-        draft_.parsed = sim::ParseTable(table_);
+        draft_.parsed = verify::ParseTable(table_);
         if (edits_disks_) PlanDiskEdits(view_, state_);
     }
 
     // Replaces the whole table, in a way that Undo reverses.
-    void Replace(sim::StateTable table) {
+    void Replace(verify::StateTable table) {
         if (table != table_) draft_.undo_table = std::exchange(table_, std::move(table));
         draft_.last_paste.reset();
         EditorCell focus = state_.focus.value_or(EditorCell());
@@ -281,7 +284,7 @@ class StateEditorPage {
     }
 
     void LoadCluster() {
-        pending_table_ = sim::TableOf(view_.cluster, DisplayNames(view_));
+        pending_table_ = verify::TableOf(view_.cluster, DisplayNames(view_));
         state_.loaded_table = pending_table_;
         state_.loaded_origin = raft::verify::OriginOf(view_.cluster);
         if (pending_table_) return;
@@ -301,13 +304,13 @@ class StateEditorPage {
         if (winners.empty()) return;
         view_.ui.toast_text += " " + view_.translator.Say(raft::FormatText(
                                          _("Judged by their logs, {servers} can win an election."),
-                                         {{"servers", sim::ListOfServers(winners)}}));
+                                         {{"servers", explain::ListOfServers(winners)}}));
     }
 
     void AddThirdServer() {
         const sim::GivenServer& added = reconstruction_->added_servers().front();
-        sim::StateTable table = table_;
-        sim::TableRow& new_row = table.rows.emplace_back();
+        verify::StateTable table = table_;
+        verify::TableRow& new_row = table.rows.emplace_back();
         for (std::size_t row = 0; row < table_.rows.size(); ++row) {
             if (parsed().servers[row].last() == added.last())
                 new_row[TableColumn::kLog] = table_.rows[row][TableColumn::kLog];
@@ -320,10 +323,10 @@ class StateEditorPage {
     void CopyKey() const {
         std::string text;
         for (std::size_t row = 0; row < table_.rows.size(); ++row) {
-            const sim::TableRow& cells = table_.rows[row];
+            const verify::TableRow& cells = table_.rows[row];
             text += parsed().names[row] + ": [" + cells[TableColumn::kLog] + "]";
-            for (auto i = static_cast<std::size_t>(TableColumn::kTerm); i < sim::kTableColumnCount;
-                 ++i) {
+            for (auto i = static_cast<std::size_t>(TableColumn::kTerm);
+                 i < verify::kTableColumnCount; ++i) {
                 if (!cells.cells.at(i).empty())
                     text.append(", ")
                         .append(view_.Say(kColumnTitles.at(i)))
@@ -397,7 +400,7 @@ class StateEditorPage {
     }
 
     [[nodiscard]] std::string TableScript() const {
-        return sim::ScriptOfTable(parsed(), state_.is_optimized);
+        return verify::ScriptOfTable(parsed(), state_.is_optimized);
     }
 
     [[nodiscard]] bool ready() const {
@@ -438,7 +441,7 @@ class StateEditorPage {
     // ---- The keyboard ----
 
     [[nodiscard]] bool can_add_row() const {
-        return !edits_disks_ && table_.rows.size() < sim::kTableRowsMax;
+        return !edits_disks_ && table_.rows.size() < verify::kTableRowsMax;
     }
 
     [[nodiscard]] bool IsField(EditorCell cell) const {
@@ -471,8 +474,8 @@ class StateEditorPage {
     // The text of a single cell is left to its field.
     void Paste() {
         const char* const text = ImGui::GetClipboardText();
-        if (text == nullptr || !sim::IsPastedTable(text)) return;
-        sim::PasteResult paste = sim::ReadPastedTable(text);
+        if (text == nullptr || !verify::IsPastedTable(text)) return;
+        verify::PasteResult paste = verify::ReadPastedTable(text);
         // This reloads the fields, so that a refused text does not go into the one in focus.
         Replace(paste.table.value_or(table_));
         draft_.last_paste = std::move(paste);
@@ -494,7 +497,7 @@ class StateEditorPage {
         entry_width_ = std::min(width / std::max(static_cast<float>(shown_entry_count_), 1.0F),
                                 (parsed().has_only_terms ? 34 : 52) * theme_.scale);
         first_shown_index_ = first + count - shown_entry_count_;
-        for (const sim::TableError& error : parsed().errors) {
+        for (const verify::TableError& error : parsed().errors) {
             if (error.entry_position)
                 first_shown_index_ =
                     std::min(first_shown_index_,
@@ -562,7 +565,7 @@ class StateEditorPage {
             const Rect box{{EntryX(area, index) + theme_.normal_stroke, area.min.y},
                            {EntryX(area, index + 1) - theme_.normal_stroke, area.max.y}};
             const bool has_parse_error =
-                std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
+                std::ranges::any_of(parsed().errors, [&](const verify::TableError& error) {
                     return error.row == row && error.entry_position == index - given.first_index;
                 });
             if (const raft::Entry* const entry = given.At(index)) {
@@ -606,7 +609,7 @@ class StateEditorPage {
                (column == TableColumn::kTerm && BreaksRule(row, RuleField::kTerm)) ||
                (column == TableColumn::kVote && BreaksRule(row, RuleField::kVote)) ||
                (column == TableColumn::kCommit && BreaksRule(row, RuleField::kCommit)) ||
-               std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
+               std::ranges::any_of(parsed().errors, [&](const verify::TableError& error) {
                    return error.row == row && error.column == column;
                });
     }
@@ -752,7 +755,7 @@ class StateEditorPage {
             AddCell(form, {table_.rows.size(), TableColumn::kLog});
         }
         if (form.Button(_("Clear", "a table"),
-                        {.is_link = true, .is_enabled = table_ != sim::StateTable()}))
+                        {.is_link = true, .is_enabled = table_ != verify::StateTable()}))
             pending_table_.emplace();
         if (form.Button(_("Undo"),
                         {.is_link = true,
@@ -765,14 +768,14 @@ class StateEditorPage {
 
     void AddPasteReport(Form& form) const {
         if (!draft_.last_paste) return;
-        const sim::PasteResult& paste = *draft_.last_paste;
+        const verify::PasteResult& paste = *draft_.last_paste;
         form.Paragraph(paste.message,
                        {.ink = paste.table ? Ink::kMuted : Ink::kBad, .is_announced = true});
         if (paste.table) return;
         form.Paragraph(
             _("Write one server in each row: a name, such as S1, (a) or leader, and then terms or "
               "term:command, separated by spaces, tabs, commas or bars. For example:"));
-        for (const std::string_view line : raft::SplitAt(sim::kPastedTableExample, '\n'))
+        for (const std::string_view line : raft::SplitAt(verify::kPastedTableExample, '\n'))
             form.Paragraph(std::string(line), {.is_code = true});
     }
 
@@ -781,7 +784,7 @@ class StateEditorPage {
         form.Paragraph(_("Correct the marked cells."),
                        {.ink = Ink::kBad, .is_strong = true, .is_announced = true});
         for (std::size_t i = 0; i < std::min(parsed().errors.size(), kErrorsShown); ++i) {
-            const sim::TableError& error = parsed().errors[i];
+            const verify::TableError& error = parsed().errors[i];
             form.Paragraph(
                 Labeled(error.row ? FormText(parsed().names[*error.row]) : _("First index"),
                         error.message));
@@ -877,7 +880,7 @@ class StateEditorPage {
             fold.tag = Labeled(_("First index"), raft::LocalizedText(table_.first_index));
         if (!form.BeginFold(fold)) return;
         const bool has_error = std::ranges::any_of(
-            parsed().errors, [](const sim::TableError& error) { return !error.row; });
+            parsed().errors, [](const verify::TableError& error) { return !error.row; });
         form.Field(_("First index"), table_.first_index,
                    {.hint = "1", .has_error = has_error, .id = FieldId("First index")});
         form.Switch(
@@ -949,21 +952,21 @@ class StateEditorPage {
         if (form.Button(_("Copy link"), {.is_enabled = ready()})) CopyTableLink();
     }
 
-    [[nodiscard]] const sim::ParsedTable& parsed() const { return draft_.parsed; }
+    [[nodiscard]] const verify::ParsedTable& parsed() const { return draft_.parsed; }
 
     const View& view_;
     const Theme& theme_;
     EditorState& state_;
     const bool edits_disks_;  // The table edits the current cluster's disks.
     EditorDraft& draft_;
-    sim::StateTable& table_;
+    verify::StateTable& table_;
     bool is_narrow_ = false;  // A row takes three lines: fields, log and picture.
     const Reconstruction* reconstruction_ = nullptr;  // Null unless it is of the present table.
     std::optional<EditorCell> focus_request_{};       // It takes the keyboard in this frame.
 
     // These change the number of rows, and so take effect after the form has been described.
-    sim::TableRow new_row_{};
-    std::optional<sim::StateTable> pending_table_{};
+    verify::TableRow new_row_{};
+    std::optional<verify::StateTable> pending_table_{};
     bool adds_third_server_ = false;
 
     float log_width_ = 0;  // In unscaled pixels.

@@ -137,7 +137,7 @@ const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& vie
     };
     auto& cache = view.SessionViewState<Cache>();
     const raft::sim::History& history = view.app_state.history;
-    const raft::sim::BranchMilestones& milestones = MilestonesOf(view);
+    const raft::explain::BranchMilestones& milestones = MilestonesOf(view);
     const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),
                                                history.position().action_count,
                                                history.jump_count()};

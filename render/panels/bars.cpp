@@ -290,7 +290,8 @@ TopBarContent TopBarContentOf(const View& view) {
     TopBarContent bar{.has_return_button = NeedsReturnButton(view) && !has_own_return,
                       .title = TopBarTitle(view)};
     if (!view.shows_controls) return bar;
-    const char* const language = raft::sim::kLanguageShort.In(raft::sim::NextLanguage(ui.language));
+    const char* const language =
+        raft::explain::kLanguageShort.In(raft::explain::NextLanguage(ui.language));
     if (ui.slide) {  // An embedded view does not lead elsewhere.
         bar.buttons = {{"###language", kLanguage, kAny, language}, {"###settings", kSettings}};
         return bar;
@@ -587,7 +588,7 @@ class TopBar {
 };
 
 void WriteTopBarButton(const View& view, HtmlWriter& html, const TopBarButton& button) {
-    const auto language = static_cast<std::size_t>(raft::sim::NextLanguage(view.ui.language));
+    const auto language = static_cast<std::size_t>(raft::explain::NextLanguage(view.ui.language));
     if (html.Button(raft::Trim(button.id, "#"), LabelOf(view, button),
                     {{"class", button.needed_width == BarWidth::kWide     ? "wide"
                                : button.needed_width == BarWidth::kMedium ? "medium"

@@ -81,7 +81,7 @@ std::string WaitingChangeSentence(const View& view) {
     return view.translator.Say(
         _("{reason} The change {change} will start as soon as it can."),
         {{"reason", view.Say(WhyChangeWaits(view.cluster))},
-         {"change", view.translator.Say(raft::sim::PurposeOfChange(change))}});
+         {"change", view.translator.Say(raft::explain::PurposeOfChange(change))}});
 }
 
 // Says that a removed server keeps deposing the leader; empty if none does.
@@ -101,7 +101,8 @@ std::string StateCaption(const View& view) {
     const auto leader = view.cluster.leader();
     std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
     if (!advice.empty()) return advice;
-    return view.translator.Say(DescribeState(view.cluster, SettingsOf(view).hides_commands));
+    return view.translator.Say(
+        raft::explain::DescribeState(view.cluster, SettingsOf(view).hides_commands));
 }
 
 // Most frames of Play only move the messages, and need not examine the cluster again.
@@ -120,7 +121,7 @@ const std::string& StateCaptionDuringPlay(const View& view) {
 
 // Returns the step that the screen may tell, or null. A page has its own text, and a step's
 // sentence may name fields that a lesson has not introduced.
-const raft::sim::StepCaption* StepToTell(const View& view) {
+const raft::explain::StepCaption* StepToTell(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.figure_panel != nullptr || !view.ui.caption_open) return nullptr;
     if (view.ui.slide && view.ui.slide->caption) return nullptr;
@@ -136,7 +137,7 @@ const raft::sim::StepCaption* StepToTell(const View& view) {
 }
 
 // Returns what the user needs to know more than the details of `step`; empty if there is nothing.
-std::string AdviceOn(const View& view, const raft::sim::StepCaption& step) {
+std::string AdviceOn(const View& view, const raft::explain::StepCaption& step) {
     namespace sim = raft::sim;
     // Without a sentence the caption has the situation, which gives the same advice.
     if (step.sentence.empty()) return {};
@@ -146,7 +147,7 @@ std::string AdviceOn(const View& view, const raft::sim::StepCaption& step) {
         const auto& requests = view.cluster.requests();
         if (action->command.Is<sim::ClientCommand, sim::GetValue>() && !requests.empty() &&
             requests.back().awaits_leader)
-            return view.translator.Say(DescribeWaitForLeader(requests.back()));
+            return view.translator.Say(raft::explain::DescribeWaitForLeader(requests.back()));
         if (action->command.Is<sim::ChangeMembers>()) return WaitingChangeSentence(view);
     }
     const auto* const request = std::get_if<sim::RequestEvent>(&event->body);
@@ -393,14 +394,15 @@ std::string CaptionText(const View& view) {
     const bool is_response = notice != nullptr && notice->is_user_response;
     if (!view.ui.caption_open && !is_response) return {};
     if (const std::optional<std::string> text = OverridingText(view)) return *text;
-    const raft::sim::StepCaption* const step = view.ShowsPageText() ? nullptr : StepToTell(view);
+    const raft::explain::StepCaption* const step =
+        view.ShowsPageText() ? nullptr : StepToTell(view);
     if (step != nullptr && !step->sentence.empty()) return view.translator.Say(step->sentence);
     return view.HidesDetails() && !view.IsQuestionOpen() ? StateCaptionDuringPlay(view)
                                                          : StateCaption(view);
 }
 
 std::string DetailText(const View& view) {
-    const raft::sim::StepCaption* const step = StepToTell(view);
+    const raft::explain::StepCaption* const step = StepToTell(view);
     if (step == nullptr || CaptionIsError(view)) return {};
     std::string sentence = view.translator.Say(step->sentence);
     if (std::string advice = AdviceOn(view, *step); !advice.empty()) return advice;
@@ -415,7 +417,7 @@ bool HidesStep(const View& view) {
 }
 
 std::string ElapsedText(const View& view) {
-    const raft::sim::StepCaption* const step = StepToTell(view);
+    const raft::explain::StepCaption* const step = StepToTell(view);
     return step != nullptr ? view.translator.Say(step->ElapsedText()) : "";
 }
 
@@ -506,7 +508,7 @@ void DrawSpeedMenu(const View& view, Vec2 screen) {
     const float text_height =
         WrappedHeight(view, explanation, FontKind::kRegular, theme.font_size.small, width);
     // "Auto" takes the cells that the presets leave free in the first row.
-    const std::size_t preset_count = raft::sim::kSpeedPresets.size();
+    const std::size_t preset_count = raft::explain::kSpeedPresets.size();
     const std::size_t rows = preset_count / kColumns + 1;
     const std::size_t first_preset_cell = rows * kColumns - preset_count;
     const Vec2 size{width + 2 * margin, static_cast<float>(rows) * (cell_size.y + gap) + gap +
@@ -529,12 +531,13 @@ void DrawSpeedMenu(const View& view, Vec2 screen) {
         stays_open = false;
     }
     for (std::size_t i = 0; i < preset_count; ++i) {
-        const raft::sim::Speed speed = raft::sim::SpeedFrom(raft::sim::kSpeedPresets[i]);
+        const raft::explain::Speed speed =
+            raft::explain::SpeedFrom(raft::explain::kSpeedPresets[i]);
         const std::string id = "###speed-" + std::to_string(speed);
-        if (TextButton(view, id.c_str(), raft::sim::SpeedText(speed),
+        if (TextButton(view, id.c_str(), raft::explain::SpeedText(speed),
                        cell_at(first_preset_cell + i),
                        {.primary = !app_state.auto_speed && speed == app_state.speed})) {
-            view.PostIntent(SetSpeed{raft::sim::kSpeedPresets[i]});
+            view.PostIntent(SetSpeed{raft::explain::kSpeedPresets[i]});
             stays_open = false;
         }
     }
@@ -553,7 +556,7 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
                              !app_state.narration.in_side_run;
     const std::string value = app_state.auto_speed || is_narrated
                                   ? view.Say(_("Auto", "playback speed"))
-                                  : raft::sim::SpeedText(app_state.speed);
+                                  : raft::explain::SpeedText(app_state.speed);
     const bool clicked = InvisibleButtonAt("###speed", rect);
     const bool hovered = ImGui::IsItemHovered() && !is_narrated;
     const char* const disabled_reason = view.Say(_("A narrated scenario plays at its own speed."));

@@ -21,10 +21,11 @@ namespace render::views {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
+using explain::EventLine;
 using sim::Event;
 using sim::EventId;
-using sim::EventLine;
 
 // ---- The panel: a list that follows the current line until the user scrolls away ----
 
@@ -32,12 +33,13 @@ constexpr float kEventsHeaderHeight = 26;
 constexpr float kEventsTimeWidth = 104;  // The column with the icon and the time.
 constexpr float kEventsWhyWidth = 56;    // The column with the "Why?" link.
 
-// By `sim::EventIcon`.
+// By `explain::EventIcon`.
 constexpr Icon kEventIcons[] = {Icon::kEnvelope, Icon::kUpArrow, Icon::kBallot,   Icon::kCrown,
                                 Icon::kLog,      Icon::kCheck,   Icon::kCross,    Icon::kBolt,
                                 Icon::kPerson,   Icon::kDisk,    Icon::kScissors, Icon::kPerson,
                                 Icon::kWarning};
-static_assert(std::size(kEventIcons) == static_cast<std::size_t>(sim::EventIcon::kViolation) + 1);
+static_assert(std::size(kEventIcons) ==
+              static_cast<std::size_t>(explain::EventIcon::kViolation) + 1);
 
 Color EventInk(const Theme& theme, Tone tone, raft::Term term = 0) {
     if (tone == Tone::kBad) return theme.alarm;
@@ -138,7 +140,7 @@ class EventRows {
 
 // The sentences of the milestones, each translated when it is first listed.
 struct MilestoneTexts {
-    const sim::BranchMilestones* source = nullptr;  // A side run has its own.
+    const explain::BranchMilestones* source = nullptr;  // A side run has its own.
     std::uint64_t revision = 0;
     Translator translator{};
     std::unordered_map<EventId, std::string> by_event{};
@@ -146,10 +148,13 @@ struct MilestoneTexts {
 };
 
 // Adds a line with a link to the lesson about `milestone`, if there is one and the user may leave.
-void DrawLessonLink(const View& view, const sim::Fact& milestone, float indent, float width) {
-    if (LessonAbout(milestone).empty() || !view.shows_controls || view.ui.in_present_mode) return;
+void DrawLessonLink(const View& view, const explain::Fact& milestone, float indent, float width) {
+    if (raft::explain::LessonAbout(milestone).empty() || !view.shows_controls ||
+        view.ui.in_present_mode)
+        return;
     const auto& scenarios = view.app_state.scenarios;
-    const auto lesson = std::ranges::find(scenarios, LessonAbout(milestone), &Scenario::id);
+    const auto lesson =
+        std::ranges::find(scenarios, raft::explain::LessonAbout(milestone), &Scenario::id);
     if (lesson == scenarios.end() || lesson->id == view.app_state.script_path_or_id) return;
     const TextStyle style{view.theme.accent, view.theme.font_size.small, FontKind::kSemiBold};
     const std::string title = view.translator.Say(
@@ -167,18 +172,18 @@ void DrawLessonLink(const View& view, const sim::Fact& milestone, float indent, 
     ImGui::Dummy({1, style.size + view.theme.spacing.tight});
 }
 
-raft::LocalizedText TextOfEvent(std::span<const sim::Fact> milestones, sim::EventId event) {
+raft::LocalizedText TextOfEvent(std::span<const explain::Fact> milestones, sim::EventId event) {
     raft::LocalizedText text;
-    for (const sim::Fact& fact : milestones) {
+    for (const explain::Fact& fact : milestones) {
         if (fact.event == event)
-            text = sim::JoinSentences(text, DescribeFact(fact).WithExplanation());
+            text = sim::JoinSentences(text, raft::explain::DescribeFact(fact).WithExplanation());
     }
     return text;
 }
 
-void DrawMilestones(const View& view, std::span<const sim::Fact> milestones, const Rect& body) {
+void DrawMilestones(const View& view, std::span<const explain::Fact> milestones, const Rect& body) {
     const Theme& theme = view.theme;
-    const sim::BranchMilestones& branch = MilestonesOf(view);
+    const explain::BranchMilestones& branch = MilestonesOf(view);
     auto& texts = view.SessionViewState<MilestoneTexts>();
     if (texts.source != &branch || texts.revision != branch.revision() ||
         texts.translator != view.translator)
@@ -192,7 +197,7 @@ void DrawMilestones(const View& view, std::span<const sim::Fact> milestones, con
         std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
     ImguiCanvas canvas = WindowCanvas(view);
     EventRows rows(view, body, text_width, theme.font_size.body);
-    for (const sim::Fact& milestone : milestones) {
+    for (const explain::Fact& milestone : milestones) {
         // The facts of one event share the line of the last.
         if (&milestone != &milestones.back() && (&milestone)[1].event == milestone.event) continue;
         std::string& text = texts.by_event[milestone.event];
@@ -223,7 +228,8 @@ void DrawMilestones(const View& view, std::span<const sim::Fact> milestones, con
         const bool is_past = milestone.event <= current;
         const Vec2 dot = box->min + Vec2{theme.spacing.large,
                                          theme.spacing.tight + theme.font_size.body * 0.55F};
-        canvas.Disc(dot, 4 * theme.scale, EventInk(theme, ToneOf(milestone), milestone.term));
+        canvas.Disc(dot, 4 * theme.scale,
+                    EventInk(theme, raft::explain::ToneOf(milestone), milestone.term));
         if (!is_past) canvas.Disc(dot, 2.5F * theme.scale, theme.panel_fill);
         DrawWrappedText(view, box->min + Vec2{indent, theme.spacing.tight}, text,
                         FontKind::kRegular, theme.font_size.body,
@@ -250,7 +256,8 @@ void DrawEventLine(const View& view, const EventLine& line, const Rect& box, boo
     }
     const float left = box.min.x + theme.spacing.medium;
     const float time_y = box.min.y + theme.spacing.tight + theme.font_size.small / 2;
-    DrawIcon(canvas, kEventIcons[static_cast<std::size_t>(ClassifyEvent(line.event).icon)],
+    DrawIcon(canvas,
+             kEventIcons[static_cast<std::size_t>(raft::explain::ClassifyEvent(line.event).icon)],
              {left + 6 * theme.scale, time_y}, 12 * theme.scale, EventInk(theme, line.tone));
     canvas.Text({left + 18 * theme.scale, time_y}, line.time_text,
                 {theme.text_muted, theme.font_size.tiny, FontKind::kMono});
@@ -326,7 +333,7 @@ void DrawEvents(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     std::vector<const EventLine*> all_lines;
     std::span<const EventLine* const> lines;
-    std::span<const sim::Fact> milestones;
+    std::span<const explain::Fact> milestones;
     std::string note;
     if (ListsEvents(view)) {
         RecentEvents& recent_events = view.app_state.recent_events;
@@ -342,7 +349,7 @@ void DrawEvents(const View& view, const Rect& rect) {
             note = view.translator.Count(earlier_count, _("{n} earlier event"),
                                          _("{n} earlier events"));
     } else {
-        const sim::BranchMilestones& branch = MilestonesOf(view);
+        const explain::BranchMilestones& branch = MilestonesOf(view);
         const bool shows_future = view.shows_controls && !view.ui.in_present_mode &&
                                   !view.app_state.narration.has_unseen_future;
         const std::size_t past_count = branch.past().size();
@@ -350,13 +357,13 @@ void DrawEvents(const View& view, const Rect& rect) {
         milestones = milestones.subspan(past_count - std::min(past_count, RecentEvents::kLinesMax));
         milestones = LinesToList(
             view, milestones.first(std::min(milestones.size(), 2 * RecentEvents::kLinesMax)),
-            &sim::Fact::at);
+            &explain::Fact::at);
         if (branch.omits_start() || milestones.data() != branch.all().data())
             note = view.Say(_("Earlier milestones are not listed."));
     }
     if (HidesStep(view)) {
         lines = LinesBeforeStep(view, lines, [](const EventLine* line) { return line->event.id; });
-        milestones = LinesBeforeStep(view, milestones, &sim::Fact::event);
+        milestones = LinesBeforeStep(view, milestones, &explain::Fact::event);
         note = view.Say(kHiddenStepNote);
     }
     BeginPanel("###events", rect, theme.panel_fill);
@@ -424,7 +431,7 @@ struct WhyAnswer {
     std::size_t omitted_link_count = 0;  // Links omitted before the last one.
 };
 
-std::string WhySource(const sim::EventDescription& description, const Translator& translator) {
+std::string WhySource(const explain::EventDescription& description, const Translator& translator) {
     std::string source;
     if (!description.paper_section.empty()) {
         source = translator.Say(_("paper {section}"), {{"section", description.paper_section}});
@@ -463,7 +470,7 @@ const WhyAnswer* AnswerToWhy(const View& view) {
         answer.history_changes == history.change_count() && answer.translator == view.translator) {
         return &answer;
     }
-    const sim::EventDescription description = view.translator.Describe(*event);
+    const explain::EventDescription description = view.translator.Describe(*event);
     // After the history has changed, the same id may name another event; close the card then.
     const bool is_still_valid =
         answer.event != event->id || answer.translator != view.translator ||

@@ -23,9 +23,9 @@ namespace render::views {
 
 namespace {
 
-using raft::sim::RuleHandler;
-using raft::sim::RuleOutcome;
-using raft::sim::RuleTrace;
+using raft::explain::RuleHandler;
+using raft::explain::RuleOutcome;
+using raft::explain::RuleTrace;
 
 // ---- Text and layout, which are cached between frames ----
 
@@ -84,15 +84,15 @@ class RuleSheetBuilder {
     // `controls_width` is the width of the controls to the right of the title.
     [[nodiscard]] RuleSheet Build(const RuleTrace& trace, float controls_width) {
         sheet_.has_deciding_rule = trace.deciding_rule.has_value();
-        const auto rules = RulesOf(*trace.handler, trace.uses_pipelining);
+        const auto rules = raft::explain::RulesOf(*trace.handler, trace.uses_pipelining);
         sheet_.indent =
             sheet_.has_deciding_rule ? theme_.font_size.large + theme_.spacing.tight : 0;
         sheet_.indent += *rules.front().step_number != '\0' ? theme_.font_size.body * 1.4F
                          : sheet_.has_deciding_rule         ? 0
                                                             : theme_.font_size.body;
-        raft::sim::RuleSource source = trace.handler->citation;
+        raft::explain::RuleSource source = trace.handler->citation;
         bool is_extension = trace.handler->is_extension;
-        for (const raft::sim::RuleSpec& rule : rules) {
+        for (const raft::explain::RuleSpec& rule : rules) {
             sheet_.rows.push_back(RowOf(rule, trace));
             if (rule.rule != trace.deciding_rule) continue;
             source = rule.citation;
@@ -127,8 +127,8 @@ class RuleSheetBuilder {
         }
     }
 
-    void BuildHeader(const RuleTrace& trace, const raft::sim::RuleSource& source, bool is_extension,
-                     float controls_width) {
+    void BuildHeader(const RuleTrace& trace, const raft::explain::RuleSource& source,
+                     bool is_extension, float controls_width) {
         const FontSizes& type = theme_.font_size;
         sheet_.citation = Cite(source, view_.translator.language());
         if (is_extension) {
@@ -150,23 +150,24 @@ class RuleSheetBuilder {
             (sheet_.citation_below_title ? type.small * kRuleLineSpacing : 0);
     }
 
-    [[nodiscard]] RuleRow RowOf(const raft::sim::RuleSpec& rule, const RuleTrace& trace) const {
+    [[nodiscard]] RuleRow RowOf(const raft::explain::RuleSpec& rule, const RuleTrace& trace) const {
         const FontSizes& type = theme_.font_size;
         const float width = width_ - sheet_.indent - theme_.spacing.tight;
         RuleRow row{.number = rule.step_number, .is_deciding = rule.rule == trace.deciding_rule};
         row.value_font_size = row.is_deciding ? type.body : type.small;
         const FontKind font = row.is_deciding ? FontKind::kSemiBold : FontKind::kRegular;
         std::string values;
-        if (const raft::sim::RuleStep* const step = trace.Find(rule.rule)) {
+        if (const raft::explain::RuleStep* const step = trace.Find(rule.rule)) {
             row.outcome = step->outcome;
             values = view_.translator.Relabel(step->values_text);
         }
         const std::string text = view_.translator.Say(rule.text);
         if (!sheet_.has_deciding_rule) row.right_text = SectionOf(rule, *trace.handler);
         // The leader's rules are headed "Figure 2", which has neither of these.
-        if (rule.rule == raft::sim::Rule::kNoop || rule.rule == raft::sim::Rule::kSendSnapshot)
+        if (rule.rule == raft::explain::Rule::kNoop ||
+            rule.rule == raft::explain::Rule::kSendSnapshot)
             row.right_text = view_.Say(_("Extension")) + (" · " + SectionOf(rule, *trace.handler));
-        if (rule.rule == raft::sim::Rule::kNoop && !view_.cluster.options().node.append_noop)
+        if (rule.rule == raft::explain::Rule::kNoop && !view_.cluster.options().node.append_noop)
             row.right_text = view_.Say(_("Extension, only on demand"));
         const float needed_width = WidthOf(text, font, type.body) + theme_.spacing.medium +
                                    WidthOf(values, FontKind::kRegular, type.small);
@@ -181,7 +182,7 @@ class RuleSheetBuilder {
                 ? 0
                 : WidthOf(row.right_text, FontKind::kRegular, type.small) + theme_.spacing.small;
         Wrap(row.text_lines, text, font, type.body, width - right_text_width);
-        for (const raft::sim::RuleEdit& edit : raft::sim::RuleEdits()) {
+        for (const raft::explain::RuleEdit& edit : raft::explain::RuleEdits()) {
             if (edit.rule != rule.rule || !trace.bugs.Has(edit.bug)) continue;
             const raft::LocalizedText bug_behavior =
                 edit.replacement_text.empty() ? _("This rule is skipped") : edit.replacement_text;
@@ -195,13 +196,13 @@ class RuleSheetBuilder {
     }
 
     // Returns the section of `rule`, unless the header already cites it.
-    [[nodiscard]] std::string SectionOf(const raft::sim::RuleSpec& rule,
+    [[nodiscard]] std::string SectionOf(const raft::explain::RuleSpec& rule,
                                         const RuleHandler& handler) const {
-        const auto section = [&](const raft::sim::RuleSource& source) {
+        const auto section = [&](const raft::explain::RuleSource& source) {
             return *source.paper_section != '\0'
                        ? source.paper_section
-                       : raft::sim::Cite({.dissertation_section = source.dissertation_section},
-                                         view_.translator.language());
+                       : raft::explain::Cite({.dissertation_section = source.dissertation_section},
+                                             view_.translator.language());
         };
         return section(rule.citation) == section(handler.citation) ? "" : section(rule.citation);
     }
@@ -375,7 +376,7 @@ struct RuleSheetCache {
 };
 
 RuleTrace WithoutHighlight(const View& view, const RuleHandler& handler) {
-    return RulesInEffect(handler, view.cluster, view.translator.language());
+    return raft::explain::RulesInEffect(handler, view.cluster, view.translator.language());
 }
 
 // ---- The panel ----
@@ -434,19 +435,21 @@ const raft::sim::Event* EventToExplain(const View& view, RulesPanelState& state)
 bool UpdateRuleTrace(const View& view, RulesPanelState& state) {
     const raft::sim::Event* const event = EventToExplain(view, state);
     const raft::sim::EventId id = event != nullptr ? event->id : 0;
-    const RuleTraceKey key{id,
-                           event != nullptr ? std::min(view.cluster.last_event(),
-                                                       id + raft::sim::kRuleTraceLookaheadEvents)
-                                            : 0,
-                           view.app_state.history.jump_count(),
-                           state.browsed_handler,
-                           view.cluster.options().node.bugs,
-                           view.cluster.options().node.UsesPipelining(),
-                           view.cluster.leader().has_value(),
-                           HidesStep(view),
-                           view.translator.language()};
+    const RuleTraceKey key{
+        id,
+        event != nullptr
+            ? std::min(view.cluster.last_event(), id + raft::explain::kRuleTraceLookaheadEvents)
+            : 0,
+        view.app_state.history.jump_count(),
+        state.browsed_handler,
+        view.cluster.options().node.bugs,
+        view.cluster.options().node.UsesPipelining(),
+        view.cluster.leader().has_value(),
+        HidesStep(view),
+        view.translator.language()};
     if (std::exchange(state.trace_key, key) == key) return false;
-    state.trace = TraceRules(event, view.app_state.find_event, view.cluster, key.language);
+    state.trace =
+        raft::explain::TraceRules(event, view.app_state.find_event, view.cluster, key.language);
     if (event == nullptr && key.hides_step) state.trace.note = view.Say(kHiddenStepNote);
     const bool shows_browsed =
         state.trace.deciding_rule.has_value() && state.trace.handler == state.browsed_handler;
@@ -486,7 +489,7 @@ void DrawRules(const View& view, const Rect& area) {
     RulesPanelState& state = view.SessionViewState<RulesPanelState>();
     if (!view.ui.rule_handler_id.empty()) {
         state.browsed_handler =
-            raft::sim::FindRuleHandler(std::exchange(view.ui.rule_handler_id, {}));
+            raft::explain::FindRuleHandler(std::exchange(view.ui.rule_handler_id, {}));
         state.trace_key.reset();
     }
     BeginPanel("###rules", area, view.theme.panel_fill);

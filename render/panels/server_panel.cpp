@@ -16,6 +16,7 @@ namespace render::views {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
 using raft::Node;
 using raft::NodeId;
@@ -294,8 +295,9 @@ std::string ProgressText(const raft::Leader& leader, const Translator& translato
 }
 
 std::string ChangeText(const raft::PendingChange& change, const Translator& translator) {
-    std::string text = translator.Say(_("to ")) +
-                       translator.Say(raft::sim::ConfigurationText(change.target_configuration()));
+    std::string text =
+        translator.Say(_("to ")) +
+        translator.Say(raft::explain::ConfigurationText(change.target_configuration()));
     for (const raft::CatchUp& newcomer : change.newcomers()) {
         text += translator.Say(
             newcomer.caught_up ? _(", {server} caught up")
@@ -439,9 +441,10 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
     fields.Add(_("state machine"), ValuesText(server, translator), kMemory);
     const std::string joint_suffix =
         node.configuration().joint() ? translator.Say(_(" (joint)")) : "";
-    fields.Add(_("configuration"),
-               translator.Say(raft::sim::ConfigurationText(node.configuration())) + joint_suffix,
-               kDisk);
+    fields.Add(
+        _("configuration"),
+        translator.Say(raft::explain::ConfigurationText(node.configuration())) + joint_suffix,
+        kDisk);
     AddOptionalFields(view.cluster, server, translator, fields);
     fields.Add(_("on disk"), DiskText(server, translator), kDisk);
     AddFaultFields(server, translator, fields);
@@ -587,7 +590,7 @@ std::string TitleOfSelected(const View& view) {
         const sim::Event* event = view.app_state.recent_events.Find(target.id);
         if (event == nullptr) return "";
         return translator.Say(_("event {id} · {kind}"),
-                              {{"id", Digits(event->id)}, {"kind", sim::KindName(*event)}});
+                              {{"id", Digits(event->id)}, {"kind", explain::KindName(*event)}});
     }
     if (const Server* server = HolderOfEntry(view.cluster, target)) {
         return translator.Say(
@@ -697,7 +700,7 @@ std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& in_
     if (const auto* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id))
         lines.push_back(*raw_fields);
     if (!view.cluster.Knows(Knowledge::kInternals)) return lines;
-    for (const raft::LocalizedText& line : sim::ParaphraseMessage(in_flight_message.message)) {
+    for (const raft::LocalizedText& line : explain::ParaphraseMessage(in_flight_message.message)) {
         lines.push_back(translator.Say(line));
     }
     const auto due = in_flight_message.arrival_time();

@@ -257,7 +257,7 @@ class TimelineStrip {
 
     [[nodiscard]] std::string Tooltip() const {
         if (pointed_action_ != nullptr)
-            return view_.translator.Say(raft::sim::SentenceOf(*pointed_action_));
+            return view_.translator.Say(raft::explain::SentenceOf(*pointed_action_));
         if (forks_.empty()) return view_.Say(_("Click or drag to move through time"));
         return view_.translator.Say(
             _("Click or drag to move through time. You are on the branch {name}; the lower line is "
@@ -377,8 +377,8 @@ class TimelineStrip {
     // Later violations are usually consequences of the first.
     void DrawFirstViolation() {
         const auto milestones = MilestonesOf(view_).all();
-        const auto first =
-            std::ranges::find_if(milestones, &raft::sim::Fact::Is<raft::sim::facts::Violated>);
+        const auto first = std::ranges::find_if(
+            milestones, &raft::explain::Fact::Is<raft::explain::facts::Violated>);
         if (first == milestones.end() || first->at > run_end_) return;
         const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);

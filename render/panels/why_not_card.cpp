@@ -14,7 +14,7 @@ struct CachedWhyNot {
     raft::sim::Goal goal{};
     std::vector<std::uint64_t> position_key{};
     int age_frames = 0;  // Frames since it was computed.
-    raft::sim::WhyNotResult analysis{};
+    raft::explain::WhyNotResult analysis{};
 
     void Refresh(const View& view, const raft::sim::Goal& new_goal) {
         // In frames; keeps numbers from flickering during playback.
@@ -28,7 +28,8 @@ struct CachedWhyNot {
         if (has_result && (current_key == position_key ||
                            (view.app_state.playing && ++age_frames < kRefreshIntervalFrames)))
             return;
-        *this = {new_goal, current_key, 0, ExplainWhyNot(view.cluster, new_goal, &history)};
+        *this = {new_goal, current_key, 0,
+                 raft::explain::ExplainWhyNot(view.cluster, new_goal, &history)};
     }
 };
 
@@ -39,7 +40,7 @@ struct WhyNotState {
     bool initialized = false;
 };
 
-void DrawNeed(TextColumn& column, const raft::sim::Precondition& precondition) {
+void DrawNeed(TextColumn& column, const raft::explain::Precondition& precondition) {
     constexpr std::size_t kObstaclesMax = 8;
     const View& view = column.view;
     const Theme& theme = view.theme;
@@ -52,10 +53,10 @@ void DrawNeed(TextColumn& column, const raft::sim::Precondition& precondition) {
                         is_met ? FontKind::kRegular : FontKind::kSemiBold, theme.font_size.small,
                         is_met ? theme.text_muted : theme.text);
     for (std::size_t i = 0; i < std::min(precondition.obstacles.size(), kObstaclesMax); ++i) {
-        const raft::sim::Obstacle& obstacle = precondition.obstacles[i];
+        const raft::explain::Obstacle& obstacle = precondition.obstacles[i];
         column.AddParagraph(
             view.translator.Say(obstacle.text), FontKind::kRegular, theme.font_size.small,
-            obstacle.kind == raft::sim::Obstacle::Kind::kTime ? theme.text : theme.alarm);
+            obstacle.kind == raft::explain::Obstacle::Kind::kTime ? theme.text : theme.alarm);
     }
     if (precondition.obstacles.size() > kObstaclesMax) {
         column.AddMutedParagraph("+ " +
@@ -63,15 +64,16 @@ void DrawNeed(TextColumn& column, const raft::sim::Precondition& precondition) {
                                  " " + view.Say(_("more of the same kind")));
     }
     if (!is_met && !precondition.citation.rule_text.empty()) {
-        column.AddParagraph(AppendCitation(view.translator.Say(precondition.citation.rule_text),
-                                           precondition.citation, view.ui.language),
-                            FontKind::kRegular, theme.font_size.tiny, theme.text_muted);
+        column.AddParagraph(
+            raft::explain::AppendCitation(view.translator.Say(precondition.citation.rule_text),
+                                          precondition.citation, view.ui.language),
+            FontKind::kRegular, theme.font_size.tiny, theme.text_muted);
     }
     column.cursor.y += theme.spacing.small;
 }
 
 // Draws the part of the card below the question, which scrolls.
-void DrawAnswer(const View& view, const raft::sim::WhyNotResult& analysis, const Rect& area) {
+void DrawAnswer(const View& view, const raft::explain::WhyNotResult& analysis, const Rect& area) {
     const Theme& theme = view.theme;
     BeginPanel("###needs", area, theme.panel_fill, true);
     const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
@@ -81,13 +83,13 @@ void DrawAnswer(const View& view, const raft::sim::WhyNotResult& analysis, const
                       theme.spacing.hairline};
     if (!analysis.status.ok())
         column.AddMutedParagraph(view.translator.Say(analysis.status.error()));
-    if (analysis.goal_reached) DrawNeed(column, {raft::sim::kGoalReachedText});
+    if (analysis.goal_reached) DrawNeed(column, {raft::explain::kGoalReachedText});
     if (!analysis.answer.empty()) {
         column.AddParagraph(view.translator.Say(analysis.answer), FontKind::kRegular,
                             theme.font_size.small, theme.text);
         column.cursor.y += theme.spacing.small;
     }
-    for (const raft::sim::Precondition& precondition : analysis.preconditions)
+    for (const raft::explain::Precondition& precondition : analysis.preconditions)
         DrawNeed(column, precondition);
     ImGui::SetCursorScreenPos(ToImgui(start));
     ImGui::Dummy({1, column.cursor.y - start.y});
@@ -111,7 +113,7 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     auto& state = view.SessionViewState<WhyNotState>();
     state.card.Refresh(view, *view.ui.why_not_goal);
-    const raft::sim::WhyNotResult& analysis = state.card.analysis;
+    const raft::explain::WhyNotResult& analysis = state.card.analysis;
     BeginPanel("###why-not", area, theme.panel_fill);
     const float button_size = 26 * theme.scale;
     TextColumn head{view, area.min + Vec2{theme.spacing.large, theme.spacing.medium},
@@ -136,7 +138,8 @@ std::optional<StallSummary> StallSummaryOf(const View& view) {
     if (!goal) return std::nullopt;
     CachedWhyNot& cached = view.SessionViewState<WhyNotState>().badge;
     cached.Refresh(view, *goal);
-    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(cached.analysis))};
+    return StallSummary{*goal,
+                        view.translator.Say(raft::explain::SummarizeWhyNot(cached.analysis))};
 }
 
 }  // namespace render::views

@@ -21,8 +21,11 @@ namespace raft::course {
 class PageTrack;
 }  // namespace raft::course
 
-namespace raft::sim {
+namespace raft::explain {
 class BranchMilestones;
+}  // namespace raft::explain
+
+namespace raft::sim {
 struct Annotation;
 }  // namespace raft::sim
 
@@ -43,14 +46,14 @@ using raft::course::Narration;
 using raft::course::RunKind;
 using raft::course::Scenario;
 using raft::course::Topic;
-using raft::sim::DurationText;
-using raft::sim::GroupDigits;
-using raft::sim::Notice;
-using raft::sim::Placeholders;
-using raft::sim::RecentEvents;
-using raft::sim::TimeText;
-using raft::sim::Tone;
-using raft::sim::Translator;
+using raft::explain::DurationText;
+using raft::explain::GroupDigits;
+using raft::explain::Notice;
+using raft::explain::Placeholders;
+using raft::explain::RecentEvents;
+using raft::explain::TimeText;
+using raft::explain::Tone;
+using raft::explain::Translator;
 
 struct FigureSettings;  // See annotations.h.
 struct SlideContent;    // See course/slide.h.
@@ -115,7 +118,7 @@ struct AppState {
     raft::sim::History& history;
     RecentEvents& recent_events;
     // Those of `history`, if the session keeps them; otherwise null. Views use `MilestonesOf`.
-    raft::sim::BranchMilestones* milestones = nullptr;
+    raft::explain::BranchMilestones* milestones = nullptr;
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     std::function<const raft::sim::Event*(raft::sim::EventId)> find_event{};
@@ -182,13 +185,14 @@ struct AppState {
     // Playback.
     bool playing = false;
     bool auto_speed = false;
-    raft::sim::Speed speed = raft::sim::kSpeedDefault;  // With `auto_speed`, the typical one.
-    bool at_end = false;  // No further event will happen without a command.
+    raft::explain::Speed speed =
+        raft::explain::kSpeedDefault;  // With `auto_speed`, the typical one.
+    bool at_end = false;               // No further event will happen without a command.
     // `kInput` only while the cursor is where a small step has left it.
     raft::sim::StepSize step_size = raft::sim::StepSize::kRound;
     // The caption of the latest step, or null if there is none to tell: at the start, on a lesson's
     // page, in a figure, and while Play passes idle time or load. Valid for the whole frame.
-    const raft::sim::StepCaption* step = nullptr;
+    const raft::explain::StepCaption* step = nullptr;
     // The cluster is on its way to the next stop, so `step` describes an earlier state.
     bool is_animating_step = false;
     // The state before the latest step, or on the previous page; null if no change is to be

@@ -61,10 +61,10 @@ void View::Do(const raft::sim::Command& command) const {
     PostIntent(command);
 }
 
-const raft::sim::BranchMilestones& MilestonesOf(const View& view) {
+const raft::explain::BranchMilestones& MilestonesOf(const View& view) {
     auto& milestones = view.app_state.milestones != nullptr
                            ? *view.app_state.milestones
-                           : view.SessionViewState<raft::sim::BranchMilestones>();
+                           : view.SessionViewState<raft::explain::BranchMilestones>();
     milestones.Update(view.app_state.history, view.app_state.recent_events);
     return milestones;
 }

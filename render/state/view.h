@@ -19,7 +19,7 @@
 #include "render/state/ui_state.h"
 #include "render/widgets/widgets.h"
 
-namespace raft::sim {
+namespace raft::explain {
 class BranchMilestones;
 }
 
@@ -140,7 +140,7 @@ struct View : UiContext {
                                                          const Target& target);
 
 // Returns the milestones of the branch on screen, up to date.
-[[nodiscard]] const raft::sim::BranchMilestones& MilestonesOf(const View& view);
+[[nodiscard]] const raft::explain::BranchMilestones& MilestonesOf(const View& view);
 
 // Draws wrapped paragraphs from `cursor` downwards, `paragraph_gap` pixels apart.
 struct TextColumn {

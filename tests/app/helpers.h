@@ -88,15 +88,15 @@ inline void SaveRun(session::Workspace& workspace, const std::string& path) {
 }
 
 // Returns the summary of a run up to its cursor, for a reader who has been told each action.
-inline raft::sim::Summary SummaryAfterActions(raft::sim::History& history) {
+inline raft::explain::Summary SummaryAfterActions(raft::sim::History& history) {
     const raft::sim::EventId last = history.cluster().last_event();
-    raft::sim::FactLog log;
+    raft::explain::FactLog log;
     for (const raft::sim::Event& event : history.Events(history.branch(), 1, last)) log.Add(event);
     std::vector<raft::sim::EventId> actions;
-    for (const raft::sim::Fact& fact : log.milestones()) {
+    for (const raft::explain::Fact& fact : log.milestones()) {
         if (fact.is_action()) actions.push_back(fact.event);
     }
-    return Summarize(history, 0, last, actions);
+    return raft::explain::Summarize(history, 0, last, actions);
 }
 
 }  // namespace app

@@ -66,7 +66,7 @@ inline session::Workspace SessionWithHistory() {
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {
         workspace.Apply(views::RunCommandText{text});
-        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::sim::Tone::kBad,
+        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::explain::Tone::kBad,
                       workspace.run().document().notice().text.english());
     }
     return workspace;

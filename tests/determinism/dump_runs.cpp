@@ -28,10 +28,11 @@ constexpr std::uint64_t kSummarizedRuns = 1000;
 // Prints and clears the recorded events.
 void PrintEvents(Cluster& cluster) {
     for (const raft::sim::Event& event : cluster.events()) {
-        const raft::sim::EventDescription sentence = Describe(event);
+        const raft::explain::EventDescription sentence = raft::explain::Describe(event);
         std::printf("%" PRIu64 " %" PRIu64 " %" PRId64 " S%u %s: %s %s\n", event.id, event.cause,
                     event.at, event.server.has_value() ? Number(*event.server) : 0U,
-                    KindName(event), sentence.text.c_str(), sentence.rule_text.c_str());
+                    raft::explain::KindName(event), sentence.text.c_str(),
+                    sentence.rule_text.c_str());
     }
     cluster.ClearEvents();
 }

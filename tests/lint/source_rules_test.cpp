@@ -83,6 +83,7 @@ constexpr std::string_view kLayers[] = {
     "raft/base", "raft/protocol",
     "raft/sim/given", "raft/sim/types", "raft/sim/cluster raft/sim/monitors",
     "raft/sim/script raft/sim/commands", "raft/sim/history",
+    "raft/explain/sim_names.h",
     "raft/explain/verdicts", "raft/explain/events", "raft/explain/rules", "raft/explain/facts",
     "raft/explain/captions", "raft/explain/summary", "raft/explain/why_not",
     "raft/json_trace", "raft/verify",

@@ -28,7 +28,7 @@ Cluster After(std::string_view script) {
 }
 
 std::string Caption(const Cluster& cluster) {
-    return DescribeState(cluster).english();
+    return explain::DescribeState(cluster).english();
 }
 
 // Returns a cluster whose random faults have ended, at the instant at which it has a new leader.

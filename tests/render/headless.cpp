@@ -36,11 +36,11 @@ void HeadlessScreen::Play(std::string_view script) {
         history.ClearEvents();
     }
     app_state.focused_event =
-        recent_events.Find(raft::sim::FocusOf(app_state.find_event, history.cluster(), true));
+        recent_events.Find(raft::explain::FocusOf(app_state.find_event, history.cluster(), true));
 }
 
 void HeadlessScreen::TellStep(raft::sim::StepSize size) {
-    raft::sim::BranchMilestones milestones;
+    raft::explain::BranchMilestones milestones;
     milestones.Update(history, recent_events);
     step = DescribeStep(history.cluster(), size, app_state.find_event, milestones.past());
     app_state.step = &step;
@@ -73,7 +73,7 @@ void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
     draw({{MakeTheme(ui.theme, ui.scale), {}},
           history.cluster(),
           app_state,
-          raft::sim::Translator(ui.language, ui.uses_classroom_names),
+          raft::explain::Translator(ui.language, ui.uses_classroom_names),
           ui,
           intents});
 }

@@ -28,11 +28,11 @@ class HeadlessScreen {
     explicit HeadlessScreen(Vec2 size = {1280, 720});
 
     raft::sim::History history{};
-    raft::sim::RecentEvents recent_events{};
+    raft::explain::RecentEvents recent_events{};
     AppState app_state{.history = history,
                        .recent_events = recent_events,
                        .find_event = [this](auto id) { return recent_events.Find(id); }};
-    raft::sim::StepCaption step{};
+    raft::explain::StepCaption step{};
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};

@@ -98,7 +98,7 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     };
     room.workspace.Apply(views::OpenScenario{path});  // It does not exist yet.
     check();
-    room.workspace.Notify({raft::LocalizedText("Saved as " + path), raft::sim::Tone::kGood});
+    room.workspace.Notify({raft::LocalizedText("Saved as " + path), raft::explain::Tone::kGood});
     check();
 }
 

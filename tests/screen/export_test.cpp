@@ -118,7 +118,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default fig
     Click("SVG");
     CHECK(FindFrameText("![ARaftcluster"));
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
-    CHECK(Has(svg, raft::sim::TimeText(workspace.run().cluster().now())));
+    CHECK(Has(svg, raft::explain::TimeText(workspace.run().cluster().now())));
     CHECK(Has(svg, ">Bob<"));
     CHECK_FALSE(Has(svg, "nextIndex"));
 }

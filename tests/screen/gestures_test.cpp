@@ -44,7 +44,7 @@ struct Sandbox {
     void Type(const std::string& line) {
         workspace.Apply(views::RunCommandText{line});
         workspace.FinishWork();
-        REQUIRE(workspace.saved_run().document().notice().tone != raft::sim::Tone::kBad);
+        REQUIRE(workspace.saved_run().document().notice().tone != raft::explain::Tone::kBad);
         Settle();
     }
     void Click(Vec2 at, int count = 1) {

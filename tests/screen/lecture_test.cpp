@@ -139,7 +139,7 @@ std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::
     std::string text;
     for (int i = 0; i < 12; ++i) {
         workspace.FinishWork();
-        const raft::sim::StepCaption* const caption =
+        const raft::explain::StepCaption* const caption =
             workspace.run().document().StepToTell().caption;
         REQUIRE(caption != nullptr);
         text += caption->sentence.english() + " " + caption->details.english() + "\n";

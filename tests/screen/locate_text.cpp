@@ -60,8 +60,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
                             &ui.menu_position.y) == 3) {
         ui.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
-        for (const raft::sim::EventLine& line :
-             workspace.run().document().recent_events().Lines(false, raft::sim::Translator())) {
+        for (const raft::explain::EventLine& line :
+             workspace.run().document().recent_events().Lines(false, raft::explain::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.why_event_id = line.event.id;
             ui.selected_target = {raft::course::TargetKind::kEvent, line.event.id, 0};

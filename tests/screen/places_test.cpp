@@ -757,7 +757,7 @@ TEST_CASE("timeline: it names actions in the user's language") {
     Program program;
     program.Do(views::RunCommandText{"crash S3"});
     CHECK(FindFrameText("crashS3"));
-    program.ui.language = raft::sim::NextLanguage(program.ui.language);
+    program.ui.language = raft::explain::NextLanguage(program.ui.language);
     program.Settle();
     CHECK_FALSE(FindFrameText("crashS3"));
 }

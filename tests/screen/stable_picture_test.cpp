@@ -309,7 +309,7 @@ TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or o
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         if (!scenario.is_core) continue;
         read(scenario.id, raft::Language::kEnglish);
-        read(scenario.id, raft::sim::NextLanguage(raft::Language::kEnglish));
+        read(scenario.id, raft::explain::NextLanguage(raft::Language::kEnglish));
     }
 }
 

@@ -67,7 +67,7 @@ struct EditorFixture {
         Settle();
     }
     [[nodiscard]] std::string LogOf(std::size_t slot) const {
-        return raft::sim::LogCellText(workspace.run().cluster().servers().at(slot).node().log());
+        return raft::verify::LogCellText(workspace.run().cluster().servers().at(slot).node().log());
     }
 };
 

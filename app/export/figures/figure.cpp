@@ -114,9 +114,10 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
 std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
     raft::sim::History& history = shot.run->history();
     // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
-    const auto steps = Summarize(history, previous, history.cluster().last_event()).steps;
-    if (steps.empty()) return raft::sim::TimeText(history.now());
-    return raft::sim::Translator(language, false, &shot.settings.server_names)
+    const auto steps =
+        raft::explain::Summarize(history, previous, history.cluster().last_event()).steps;
+    if (steps.empty()) return raft::explain::TimeText(history.now());
+    return raft::explain::Translator(language, false, &shot.settings.server_names)
         .Say(steps.back().title);
 }
 
@@ -193,8 +194,8 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         if (times.value().size() == 1) break;
         const std::string letter = LetterOf(shots.size() - 1);
         // By default, the window names a bookmark after its time.
-        const bool is_unnamed =
-            bookmark.name.empty() || bookmark.name == raft::sim::TimeText(shot_run.history().now());
+        const bool is_unnamed = bookmark.name.empty() ||
+                                bookmark.name == raft::explain::TimeText(shot_run.history().now());
         const std::string name = !shot.heading.empty() ? shot.heading
                                  : is_unnamed          ? TitleOf(shot, previous, language)
                                                        : bookmark.name;
@@ -252,7 +253,8 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
     const auto add_verbatim = [&](const std::string& sentence) {
         if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
     };
-    const raft::sim::Translator translator(language, false, &shots.front().settings.server_names);
+    const raft::explain::Translator translator(language, false,
+                                               &shots.front().settings.server_names);
     const auto add = [&](const std::string& sentence) {
         add_verbatim(translator.Relabel(sentence));
     };
@@ -774,7 +776,7 @@ class FigureLayout {
         if (to <= from) {
             return Error{
                 raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
-                                 {{"time", raft::sim::TimeText(to)}})};
+                                 {{"time", raft::explain::TimeText(to)}})};
         }
         ui_.stage_view = view;
         // A slide is wider than it is high.
@@ -852,7 +854,7 @@ class FigureLayout {
                 raft::FormatText(_("line {line} annotates something that the figure does not show "
                                    "at {time}: {text}"),
                                  {{"line", line->line_number},
-                                  {"time", raft::sim::TimeText(shot.run->history().now())},
+                                  {"time", raft::explain::TimeText(shot.run->history().now())},
                                   {"text", line->text}}));
         }
         return panels;
@@ -1015,10 +1017,10 @@ std::size_t RoundedHeightMm(const Figure& figure) {
 }  // namespace
 
 std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
-    const raft::sim::Translator translator(language);
+    const raft::explain::Translator translator(language);
     const auto say = [&](const raft::MsgId& text, const raft::Node& node) {
         return translator.Say(text, {{"n", std::to_string(cluster.servers().size())},
-                                     {"time", raft::sim::TimeText(cluster.now())},
+                                     {"time", raft::explain::TimeText(cluster.now())},
                                      {"server", raft::PrintServer(node.id())},
                                      {"term", std::to_string(node.current_term())},
                                      {"highest", std::to_string(cluster.highest_term())},

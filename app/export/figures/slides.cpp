@@ -51,8 +51,8 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 struct StepList {
     bool has_pages = false;
     std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
-    raft::sim::Summary summary{};    // Has no steps if there are pages, bookmarks or annotations.
-    bool is_edited_summary = false;  // The bookmarks take the place of the steps of `summary`.
+    raft::explain::Summary summary{};  // Has no steps if there are pages, bookmarks or annotations.
+    bool is_edited_summary = false;    // The bookmarks take the place of the steps of `summary`.
     std::size_t count = 1;
 };
 
@@ -64,15 +64,15 @@ struct SlideStep {
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
-    const raft::sim::Summary* summary = nullptr;  // Set if it is a step of that.
+    const raft::explain::Summary* summary = nullptr;  // Set if it is a step of that.
     const raft::sim::Annotation* mark = nullptr;  // The summary's, which is the step's last line.
     std::string title{};  // Of a summary's step, or of a bookmark that also has a caption.
     raft::course::Example example{};  // Counted within the deck, which may skip and mix steps.
     std::vector<std::string> server_names{};  // Its texts already have them.
 
     // The result must not outlive the step.
-    [[nodiscard]] raft::sim::Translator TranslatorFor(raft::Language language) const {
-        return raft::sim::Translator(language, false, &server_names);
+    [[nodiscard]] raft::explain::Translator TranslatorFor(raft::Language language) const {
+        return raft::explain::Translator(language, false, &server_names);
     }
     // Call once `run`, `text` and `title` are set.
     void UseServerNames(raft::Language language) {
@@ -112,11 +112,11 @@ Result<StepList> ListSteps(const DeckPart& part) {
         std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::Annotation>,
                             &raft::sim::Script::Line::command);
     if (part.is_summary || (!list.has_pages && list.bookmarks.empty() && !is_annotated))
-        list.summary = Summarize(run.history(), 0, run.cluster().last_event());
+        list.summary = raft::explain::Summarize(run.history(), 0, run.cluster().last_event());
     if (part.is_summary) list.summary.steps.clear();
     const std::vector<raft::NodeId> hidden =
         FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
-    for (raft::sim::SummaryStep& step : list.summary.steps) {
+    for (raft::explain::SummaryStep& step : list.summary.steps) {
         if (step.mark) step.mark = session::WithoutServers(*step.mark, hidden);
     }
     list.count =
@@ -166,7 +166,7 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         }
         script.script.lines.resize(step.end_line);
     } else if (!step_list.summary.steps.empty()) {
-        const raft::sim::SummaryStep& told = step_list.summary.steps[step_number - 1];
+        const raft::explain::SummaryStep& told = step_list.summary.steps[step_number - 1];
         const auto append = [&](const raft::sim::Command& command) {
             script.script.lines.push_back({0, Print(command), command});
         };
@@ -341,7 +341,7 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
         free_lines -= std::min(CaptionLines(text, slide_text), free_lines);
     };
     if (!page.prompt.empty()) {
-        const raft::sim::Translator translator = step.TranslatorFor(language);
+        const raft::explain::Translator translator = step.TranslatorFor(language);
         add(translator.Say(page.prompt));
         add(translator.Relabel(ChoicesText(page, language)));
         if (!step.text.empty() && CaptionLines(step.text, slide_text) <= free_lines)
@@ -363,8 +363,9 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
     if (!step.previous_event) return "";
     raft::sim::History& history = step.run->history();
     raft::LocalizedText events;
-    for (const raft::sim::SummaryStep& part :
-         Summarize(history, *step.previous_event, history.cluster().last_event()).steps)
+    for (const raft::explain::SummaryStep& part :
+         raft::explain::Summarize(history, *step.previous_event, history.cluster().last_event())
+             .steps)
         events = raft::sim::JoinSentences(events, part.text);
     if (events.empty()) return "";
     return raft::FormatText(_("Main events of this step: {events}"), {{"events", events}})
@@ -401,7 +402,7 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
 std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state_description,
                                  raft::Language language) {
     const raft::course::Narration page = step.run->narration();
-    const raft::sim::Translator translator = step.TranslatorFor(language);
+    const raft::explain::Translator translator = step.TranslatorFor(language);
     std::vector<std::string> notes{step.text, translator.Say(page.prompt),
                                    translator.Relabel(ChoicesText(page, language))};
     std::vector<std::string> speaker_notes;
@@ -530,7 +531,8 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
 }
 
 // Makes the logs look as in the figure of `summary`, where they fold and are labeled in place.
-void FoldLogs(const raft::sim::Summary& summary, FigureOptions& options, SectionLayout& layout) {
+void FoldLogs(const raft::explain::Summary& summary, FigureOptions& options,
+              SectionLayout& layout) {
     options.hidden_parts.push_back(ScreenPart::kLegend);
     options.hidden_parts.push_back(summary.shows_commit_indexes ? ScreenPart::kCommitted
                                                                 : ScreenPart::kCommit);
@@ -794,15 +796,15 @@ views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
 // A step is about its messages until they have had a result, such as an election or a commit. A
 // lesson or a slide with a title chooses its own marks. `previous` is the step before, or null.
 bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
-    using namespace raft::sim::facts;
+    using namespace raft::explain::facts;
     if (step.summary != nullptr) return step.summary->shows_messages;
     const raft::course::Narration page = step.run->narration();
     if (HasLessonLayout(page.kind) || !page.slide.title.empty() || !page.prompt.empty())
         return true;
-    raft::sim::BranchMilestones milestones;
+    raft::explain::BranchMilestones milestones;
     milestones.Update(step.run->history(), step.run->document().recent_events());
     if (milestones.past().empty()) return true;
-    const raft::sim::Fact& latest = milestones.past().back();
+    const raft::explain::Fact& latest = milestones.past().back();
     if (latest.event <= step.previous_event) {
         return previous == nullptr || previous->is_about_messages ||
                previous->run->history().now() != step.run->history().now();

@@ -30,7 +30,8 @@ Micros ShareOf(Micros value, Micros part, Micros whole) {
 raft::sim::RoundTracker::Effect EffectToShow(session::Document& document) {
     const raft::sim::Cluster& cluster = document.cluster();
     const auto find = [&](raft::sim::EventId id) { return document.Find(id); };
-    if (IsUnderLoad(cluster) && LastNotableEventOfRound(find, cluster) == 0)
+    if (raft::explain::IsUnderLoad(cluster) &&
+        raft::explain::LastNotableEventOfRound(find, cluster) == 0)
         return raft::sim::RoundTracker::Effect::kTraffic;
     return cluster.rounds().effect();
 }

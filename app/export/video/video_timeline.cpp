@@ -68,7 +68,7 @@ EventPlayer::End GoToFirstMoment(session::Run& run, const VideoOptions& video,
 // Returns the new text on this page, with a line for each part.
 std::string TextOfPage(const raft::course::Narration& narration, const views::UiState& ui,
                        const std::vector<std::string>* server_names = nullptr) {
-    const raft::sim::Translator translator(ui.language, ui.uses_classroom_names, server_names);
+    const raft::explain::Translator translator(ui.language, ui.uses_classroom_names, server_names);
     std::string text;
     const auto add = [&](const raft::LocalizedText& part) {
         if (!part.empty()) text += (text.empty() ? "" : "\n") + translator.Say(part);
@@ -158,7 +158,7 @@ Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
     if (PagesLeft(workspace.saved_run()) && workspace.saved_run().narration().page <= last_page_)
         return Done{};
     return Error{raft::FormatText(_("there is no narration after {from}; omit --captions"),
-                                  {{"from", raft::sim::TimeText(from)}})};
+                                  {{"from", raft::explain::TimeText(from)}})};
 }
 
 Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
@@ -170,14 +170,14 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
         return Error{
             raft::FormatText(_("the script ends at or before {from}, so there is nothing to "
                                "record; set the end of the video with --to"),
-                             {{"from", raft::sim::TimeText(from)}})};
+                             {{"from", raft::explain::TimeText(from)}})};
     }
     if (const auto late_caption = captions_.upper_bound(from + simulated_duration);
         late_caption != captions_.end()) {
         return Error{
             raft::FormatText(_("the video ends at {time}, before the caption \"{text}\"; give the "
                                "caption an earlier time"),
-                             {{"time", raft::sim::TimeText(from + simulated_duration)},
+                             {{"time", raft::explain::TimeText(from + simulated_duration)},
                               {"text", late_caption->second}})};
     }
     session::Document& document = workspace_->saved_run().document();
@@ -197,10 +197,10 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
         pauses_for_captions_ = !video.target_duration;
     } else {
         // An imported trace has no automatic speed.
-        const raft::sim::Speed speed =
+        const raft::explain::Speed speed =
             video.target_duration
-                ? raft::sim::SpeedFrom(static_cast<double>(simulated_duration) /
-                                       static_cast<double>(*video.target_duration))
+                ? raft::explain::SpeedFrom(static_cast<double>(simulated_duration) /
+                                           static_cast<double>(*video.target_duration))
                 : video.speed.value_or(document.default_speed());
         document.SetSpeed(speed);
         const Micros playing_time = (simulated_duration * kMillisecond + speed - 1) / speed;

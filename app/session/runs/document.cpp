@@ -78,7 +78,7 @@ void Document::Advance(Micros elapsed) {
         playback_.Pause();
     if (playback_.playing() && !notice_.is_outdated) {
         notice_.shown_duration += elapsed;
-        notice_.is_outdated = notice_.shown_duration > raft::sim::ReadingTime(notice_.text);
+        notice_.is_outdated = notice_.shown_duration > raft::explain::ReadingTime(notice_.text);
     }
     if (!playback_.playing() || !is_paced()) pacer_.OnPaused();
     if (!playback_.playing() || is_paced()) fixed_speed_caption_.reset();
@@ -104,7 +104,7 @@ void Document::AdvancePaced(Micros elapsed) {
     constexpr int kStridesMax = 2000;
     if (!playback_.playing() || elapsed == 0) return;
     pacer_.BeginFrame(elapsed);
-    const raft::sim::Pacer::Source source{history_, Finder(), RoundDescriber()};
+    const raft::explain::Pacer::Source source{history_, Finder(), RoundDescriber()};
     const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
         if (history_.total_work() > work_limit) return;
@@ -121,14 +121,15 @@ void Document::AdvancePaced(Micros elapsed) {
     }
 }
 
-raft::sim::Speed Document::LessonSpeed() const {
+raft::explain::Speed Document::LessonSpeed() const {
     const raft::sim::Network& network = cluster().network();
     const bool has_news = std::ranges::any_of(network.Matching({}), [&](auto slot) {
-        return network.at(slot).arrival_time() && !raft::sim::IsRoutine(network.at(slot).message);
+        return network.at(slot).arrival_time() &&
+               !raft::explain::IsRoutine(network.at(slot).message);
     });
     // In simulated microseconds per real millisecond, on the default network.
-    const raft::sim::Speed speed = raft::course::LessonRunner::kAnimationMicrosPerRealMs;
-    const raft::sim::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
+    const raft::explain::Speed speed = raft::course::LessonRunner::kAnimationMicrosPerRealMs;
+    const raft::explain::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
     return factor * speed;
 }
 
@@ -137,17 +138,18 @@ void Document::PlayThrough() {
     playback_.Play();
 }
 
-raft::sim::Speed Document::default_speed() const {
+raft::explain::Speed Document::default_speed() const {
     using enum raft::sim::Knowledge;
-    if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages)) return raft::sim::SpeedFrom(2);
-    return raft::sim::kSpeedDefault;
+    if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages))
+        return raft::explain::SpeedFrom(2);
+    return raft::explain::kSpeedDefault;
 }
 
-raft::sim::Speed Document::speed() const {
+raft::explain::Speed Document::speed() const {
     return auto_speed_ ? default_speed() : playback_.speed();
 }
 
-void Document::SetSpeed(raft::sim::Speed speed) {
+void Document::SetSpeed(raft::explain::Speed speed) {
     auto_speed_ = false;
     playback_.SetSpeed(speed);
 }
@@ -275,7 +277,7 @@ void Document::FinishResuming() {
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);
     notice_ = {raft::FormatText(_("Resumed your run at {time}."),
-                                {{"time", raft::sim::TimeText(history_.now())}})};
+                                {{"time", raft::explain::TimeText(history_.now())}})};
 }
 
 void Document::Scrub(Micros at) {
@@ -286,7 +288,7 @@ void Document::Scrub(Micros at) {
 }
 
 const raft::sim::Event* Document::FocusedEvent(bool paused) {
-    const EventId id = FocusOf(Finder(), cluster(), paused);
+    const EventId id = raft::explain::FocusOf(Finder(), cluster(), paused);
     if (id == 0) return nullptr;
     focus_event_ = *Find(id);
     return &focus_event_;
@@ -365,7 +367,7 @@ void Document::OnHistoryReplaced() {
 // ---- Messages and files ----
 
 void Document::ReportError(raft::LocalizedText sentence) {
-    notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
+    notice_ = {std::move(sentence), raft::explain::Tone::kBad, true};
 }
 
 void Document::ReportFileError(raft::LocalizedText sentence) {

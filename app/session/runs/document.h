@@ -58,7 +58,7 @@ class Document {
     // Plays without stopping at the script's pauses; for video recording.
     void PlayThrough();
     // Sets a fixed speed.
-    void SetSpeed(raft::sim::Speed speed);
+    void SetSpeed(raft::explain::Speed speed);
     // Selects automatic speed, which is the default.
     void SetAutoSpeed() { auto_speed_ = true; }
     [[nodiscard]] bool auto_speed() const { return auto_speed_; }
@@ -73,10 +73,10 @@ class Document {
     [[nodiscard]] bool is_paced() const { return uses_auto_pacing() && !has_lesson_pace_; }
     void CopySpeedFrom(const Document& other);
     // The fixed speed last set, or `default_speed()` with automatic speed.
-    [[nodiscard]] raft::sim::Speed speed() const;
+    [[nodiscard]] raft::explain::Speed speed() const;
     // The default speed. It is higher for an imported trace that has neither logs nor messages.
-    [[nodiscard]] raft::sim::Speed default_speed() const;
-    [[nodiscard]] const raft::sim::Playback& playback() const { return playback_; }
+    [[nodiscard]] raft::explain::Speed default_speed() const;
+    [[nodiscard]] const raft::explain::Playback& playback() const { return playback_; }
     [[nodiscard]] bool ignores_script_pauses() const { return !stops_at_pauses_; }
 
     // ---- Running the script. Each `...Slice` does bounded work and returns true when finished.
@@ -107,7 +107,7 @@ class Document {
     using TaskMove = std::function<bool()>;
     // The step that the caption tells.
     struct ToldStep {
-        const raft::sim::StepCaption* caption = nullptr;  // Null if there is none.
+        const raft::explain::StepCaption* caption = nullptr;  // Null if there is none.
         raft::sim::StepSize size = raft::sim::StepSize::kRound;
         bool is_past = false;  // The cluster is on its way to a later stop.
     };
@@ -158,8 +158,8 @@ class Document {
     // ---- Messages and files ----
 
     // The status message to show; its text is empty if there is none.
-    [[nodiscard]] const raft::sim::Notice& notice() const { return notice_; }
-    void SetNotice(raft::sim::Notice notice) { notice_ = std::move(notice); }
+    [[nodiscard]] const raft::explain::Notice& notice() const { return notice_; }
+    void SetNotice(raft::explain::Notice notice) { notice_ = std::move(notice); }
     // Lets the caption return from the notice to the events.
     void MarkNoticeOutdated() { notice_.is_outdated = true; }
     void ReportError(raft::LocalizedText sentence);  // Shows `sentence` as an error notice.
@@ -183,15 +183,15 @@ class Document {
     [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
     [[nodiscard]] const UndoStack& undo_stack() const { return undo_stack_; }
     [[nodiscard]] EventFeed& feed() { return feed_; }
-    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return feed_.recent_events(); }
-    [[nodiscard]] const raft::sim::RecentEvents& recent_events() const {
+    [[nodiscard]] raft::explain::RecentEvents& recent_events() { return feed_.recent_events(); }
+    [[nodiscard]] const raft::explain::RecentEvents& recent_events() const {
         return feed_.recent_events();
     }
     // See `EventFeed::Find`.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
         return feed_.Find(history_, id);
     }
-    // The event that a page or a figure marks, or null; see `raft::sim::FocusOf`. The
+    // The event that a page or a figure marks, or null; see `raft::explain::FocusOf`. The
     // pointer stays valid until the next call.
     [[nodiscard]] const raft::sim::Event* FocusedEvent(bool paused);
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
@@ -241,7 +241,7 @@ class Document {
     };
     // At a fixed speed the clock does not wait for the reader, so the caption leaves out rounds.
     struct FixedSpeedCaption {
-        std::optional<raft::sim::StepCaption> step{};
+        std::optional<raft::explain::StepCaption> step{};
         raft::sim::Micros reading_time_left = 0;
         raft::sim::EventId last_event = 0;  // Up to here, everything was told or left out.
         std::uint64_t jump_count = 0;       // As in `Place`.
@@ -255,17 +255,18 @@ class Document {
     [[nodiscard]] bool CanReverseLastStep(raft::sim::StepSize size) const;
     void ForgetSteps();
     void UpdateFixedSpeedCaption(raft::sim::Micros elapsed);
-    [[nodiscard]] std::optional<raft::sim::StepCaption> StepToTellAfter(raft::sim::EventId event);
-    [[nodiscard]] raft::sim::DescribeRound RoundDescriber() {
+    [[nodiscard]] std::optional<raft::explain::StepCaption> StepToTellAfter(
+        raft::sim::EventId event);
+    [[nodiscard]] raft::explain::DescribeRound RoundDescriber() {
         return [this] { return feed_.DescribeStep(history_, raft::sim::StepSize::kRound); };
     }
 
-    [[nodiscard]] raft::sim::FindEvent Finder() {
+    [[nodiscard]] raft::explain::FindEvent Finder() {
         return [this](raft::sim::EventId id) { return Find(id); };
     }
     void AdvancePaced(raft::sim::Micros elapsed);
     // The speed for `SetLessonPace`, which is lower while there is a message to follow.
-    [[nodiscard]] raft::sim::Speed LessonSpeed() const;
+    [[nodiscard]] raft::explain::Speed LessonSpeed() const;
     // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
     void ReportHistoryFailure();
     // Runs the cluster and the script for `duration` of simulated time, or up to a pause. Returns
@@ -287,10 +288,10 @@ class Document {
     EventFeed feed_{};
     raft::sim::Event focus_event_{};  // A copy, because other lookups evict what `Find` returns.
 
-    raft::sim::Playback playback_{};
+    raft::explain::Playback playback_{};
     bool auto_speed_ = true;
     bool has_lesson_pace_ = false;
-    raft::sim::Pacer pacer_{};
+    raft::explain::Pacer pacer_{};
     std::optional<FixedSpeedCaption> fixed_speed_caption_{};  // Set only while playing.
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
@@ -299,7 +300,7 @@ class Document {
     std::optional<raft::sim::StepAnimation> step_animation_{};  // Of `pending_step_`.
     std::vector<Step> forward_steps_{};  // The latest consecutive ones, oldest first.
     StepPlace last_stop_{};              // Of the last Step or Back.
-    std::optional<raft::sim::StepCaption> paused_caption_{};
+    std::optional<raft::explain::StepCaption> paused_caption_{};
     StepPlace paused_caption_place_{};
     // The latest result of `ClusterBeforeStep` or `ClusterAt`, and the event or the place before
     // which it lies.
@@ -311,7 +312,7 @@ class Document {
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
-    raft::sim::Notice notice_{};
+    raft::explain::Notice notice_{};
     std::string last_command_{};
 };
 

@@ -8,9 +8,9 @@
 
 namespace app::session {
 
+using raft::explain::StepCaption;
 using raft::sim::EventId;
 using raft::sim::Micros;
-using raft::sim::StepCaption;
 using raft::sim::StepSize;
 
 Document::Place Document::CurrentPlace() const {
@@ -122,7 +122,8 @@ void Document::StepBack(StepSize size) {
     StopAt(*cursor);
     last_stop_ = {CurrentPlace(), told_size};
     // The seek has restored any text of this instant, even that of an earlier step.
-    if (notice_.tone == raft::sim::Tone::kPlain && ScriptTextOfStep(cluster(), Finder()).empty())
+    if (notice_.tone == raft::explain::Tone::kPlain &&
+        raft::explain::ScriptTextOfStep(cluster(), Finder()).empty())
         MarkNoticeOutdated();
 }
 
@@ -135,7 +136,7 @@ const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
                          !history_.HasInputSinceStart()))
         return nullptr;
     // Unless the user steps, the rounds of a load pass too quickly to be seen.
-    if (IsUnderLoad(cluster()) && !has_stepped_here()) return nullptr;
+    if (raft::explain::IsUnderLoad(cluster()) && !has_stepped_here()) return nullptr;
     StepSize size = CurrentStepSize();
     if (is_stepping()) {
         const bool has_begun = pending_step_->forward.HasInput(history_);
@@ -191,7 +192,8 @@ const raft::sim::Event* Document::EventOfStep() {
     if (step.caption == nullptr || Find(step.caption->event) == nullptr) return nullptr;
     // A cluster that was paused while it was idle has nothing to point at.
     if (step.caption->is_idle && last_stop_ != paused_caption_place_) return nullptr;
-    focus_event_ = *Find(TopEventOfInput(Finder(), step.caption->event, cluster().last_event()));
+    focus_event_ = *Find(
+        raft::explain::TopEventOfInput(Finder(), step.caption->event, cluster().last_event()));
     return &focus_event_;
 }
 
@@ -210,13 +212,15 @@ void Document::UpdateFixedSpeedCaption(Micros elapsed) {
     if (caption.reading_time_left > 0 || last_event <= caption.last_event) return;
     std::optional<StepCaption> step =
         StepToTellAfter(std::exchange(caption.last_event, last_event));
-    caption.reading_time_left = step ? ReadingTime(*step) : caption.step ? kStateReadingTime : 0;
+    caption.reading_time_left = step           ? raft::explain::ReadingTime(*step)
+                                : caption.step ? kStateReadingTime
+                                               : 0;
     caption.step = std::move(step);
 }
 
 // How much a viewer who has missed `fact` needs to be told of it; 0 if the picture is enough.
-static int UrgencyOf(const raft::sim::Fact& fact) {
-    using namespace raft::sim::facts;
+static int UrgencyOf(const raft::explain::Fact& fact) {
+    using namespace raft::explain::facts;
     if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
     if (fact.Is<Overwritten, Stalled>() || fact.is_anomaly()) return 3;
     if (fact.Is<Campaigned, SteppedDown, CameLate, Appended, Replicated, CommitLearned, Applied,
@@ -230,20 +234,20 @@ static int UrgencyOf(const raft::sim::Fact& fact) {
 std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
     const raft::sim::RoundTracker& rounds = cluster().rounds();
     feed_.milestones().Update(history_, recent_events());
-    const raft::sim::Fact* fact = nullptr;
+    const raft::explain::Fact* fact = nullptr;
     const auto hidden = feed_.hidden_commands();
-    for (const raft::sim::Fact& missed : feed_.milestones().past()) {
+    for (const raft::explain::Fact& missed : feed_.milestones().past()) {
         if (hidden && hidden->Covers(missed)) continue;
         if (missed.event > event && UrgencyOf(missed) >= (fact != nullptr ? UrgencyOf(*fact) : 1))
             fact = &missed;
     }
     if (fact != nullptr && fact->event <= rounds.start(StepSize::kRound).event) {
         const raft::sim::Event* const cause = Find(fact->event);
-        if (!IsUnderLoad(cluster()) ||
-            (cause != nullptr && IsNotable(*cause, /*under_load=*/true))) {
-            raft::sim::Fact told = *fact;
-            if (hidden) NameEntriesByIndex(told);
-            const raft::sim::FactText text = DescribeFact(told);
+        if (!raft::explain::IsUnderLoad(cluster()) ||
+            (cause != nullptr && raft::explain::IsNotable(*cause, /*under_load=*/true))) {
+            raft::explain::Fact told = *fact;
+            if (hidden) raft::explain::NameEntriesByIndex(told);
+            const raft::explain::FactText text = raft::explain::DescribeFact(told);
             return StepCaption{.sentence = text.sentence,
                                .details = text.explanation,
                                .event = fact->event,
@@ -253,7 +257,7 @@ std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
     if (!rounds.has_ended() || rounds.effect() < raft::sim::RoundTracker::Effect::kChange ||
         !history_.HasInputSinceStart())
         return std::nullopt;
-    return RoundToTell(cluster(), Finder(), RoundDescriber());
+    return raft::explain::RoundToTell(cluster(), Finder(), RoundDescriber());
 }
 
 }  // namespace app::session

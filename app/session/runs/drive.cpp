@@ -61,14 +61,14 @@ Json HelpAnswer(TokenReader& reader) {
 Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     const raft::sim::Goal goal = ReadGoal(reader);
     if (reader.failed()) return nullptr;
-    const auto explanation = ExplainWhyNot(history.cluster(), goal, &history);
+    const auto explanation = raft::explain::ExplainWhyNot(history.cluster(), goal, &history);
     if (const auto& status = explanation.status; !status.ok())
         return Failure(CodeName(status.code()), status.error().english(), std::nullopt);
     const auto say = [&](const raft::LocalizedText& text) {
-        return WithOwnNames(text.english(), history.cluster());
+        return raft::explain::WithOwnNames(text.english(), history.cluster());
     };
     Json preconditions_json = Json::array();
-    for (const raft::sim::Precondition& precondition : explanation.preconditions) {
+    for (const raft::explain::Precondition& precondition : explanation.preconditions) {
         Json obstacles = Json::array();
         for (const auto& obstacle : precondition.obstacles) obstacles.push_back(say(obstacle.text));
         preconditions_json.push_back(
@@ -159,7 +159,7 @@ bool EventFilter::Accepts(const raft::sim::Event& event) const {
     const auto matches = [](const auto& list, const auto& wanted) {
         return list.empty() || std::find(list.begin(), list.end(), wanted) != list.end();
     };
-    return matches(kinds, std::string_view(raft::sim::KindName(event))) &&
+    return matches(kinds, std::string_view(raft::explain::KindName(event))) &&
            matches(servers, event.server.value_or(raft::NodeId{}));
 }
 
@@ -307,7 +307,8 @@ Json JsonDriver::Do(const Command& command) {
     const raft::sim::EventId previous_end_event = history_->branches()[previous_branch].end_event;
     raft::sim::EventId last_known_event = cluster().last_event();
     if (const auto status = execute_(command); !status.ok()) {
-        return Failure(CodeName(status.code()), WithOwnNames(status.error().english(), cluster()),
+        return Failure(CodeName(status.code()),
+                       raft::explain::WithOwnNames(status.error().english(), cluster()),
                        std::nullopt);
     }
     // A seek reports only newly simulated events, not the recorded ones that it skips.

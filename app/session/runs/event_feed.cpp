@@ -24,18 +24,18 @@ constexpr int kReloadBatchesMax = 3;
 
 std::size_t MajorEventCount(const std::vector<Event>& events) {
     return static_cast<std::size_t>(
-        std::count_if(events.begin(), events.end(), raft::sim::IsMajorEvent));
+        std::count_if(events.begin(), events.end(), raft::explain::IsMajorEvent));
 }
 
-void UpdateNotice(const Event& event, raft::sim::Notice& notice) {
+void UpdateNotice(const Event& event, raft::explain::Notice& notice) {
     if (const auto* say = std::get_if<raft::sim::SayEvent>(&event.body)) {
-        notice = {say->text, raft::sim::Tone::kPlain};
+        notice = {say->text, raft::explain::Tone::kPlain};
     }
     if (const auto* violation = std::get_if<raft::sim::ViolationEvent>(&event.body)) {
         notice = {raft::FormatText(_("{name} is violated: {detail}"),
                                    {{"name", raft::NamesOf(violation->property)},
                                     {"detail", violation->detail}}),
-                  raft::sim::Tone::kBad};
+                  raft::explain::Tone::kBad};
     }
 }
 
@@ -71,7 +71,7 @@ const Event* EventPageCache::Find(raft::sim::History& history, EventId id) {
     return found != events.end() && found->id == id ? &*found : nullptr;
 }
 
-void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
+void EventFeed::Sync(History& history, raft::explain::Notice& notice) {
     if (jump_count_ != history.jump_count()) {
         jump_count_ = history.jump_count();
         Rebuild(history, notice);
@@ -83,7 +83,7 @@ void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
     history.ClearEvents();
 }
 
-void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
+void EventFeed::Rebuild(History& history, raft::explain::Notice& notice) {
     const EventId last_event_id = history.cluster().last_event();
     const auto branch = history.branch();
     // After a short seek on the same branch, most of the list can be reused.
@@ -111,7 +111,7 @@ void EventFeed::Load(History& history) {
     EventId first_event_id = last_event_id - std::min(last_event_id, kReloadBatchSize) + 1;
     std::vector<Event> events = history.Events(branch, first_event_id, last_event_id);
     for (int batch = 1; batch < kReloadBatchesMax && first_event_id > 1 &&
-                        MajorEventCount(events) < raft::sim::RecentEvents::kMinMajorEvents;
+                        MajorEventCount(events) < raft::explain::RecentEvents::kMinMajorEvents;
          ++batch) {
         const EventId batch_first_id =
             first_event_id - std::min(first_event_id - 1, kReloadBatchSize);
@@ -133,11 +133,11 @@ const Event* EventFeed::Find(History& history, EventId id) {
     return page_cache_.Find(history, id);
 }
 
-raft::sim::StepCaption EventFeed::DescribeStep(History& history, raft::sim::StepSize size) {
+raft::explain::StepCaption EventFeed::DescribeStep(History& history, raft::sim::StepSize size) {
     milestones_.Update(history, recent_events_);
     const auto find_event = [&](EventId id) { return Find(history, id); };
-    return raft::sim::DescribeStep(history.cluster(), size, find_event, milestones_.past(),
-                                   hidden_commands_);
+    return raft::explain::DescribeStep(history.cluster(), size, find_event, milestones_.past(),
+                                       hidden_commands_);
 }
 
 }  // namespace app::session

@@ -41,27 +41,29 @@ class EventPageCache {
 // Owns the event list that the UI shows, and fills it from a history.
 class EventFeed {
   public:
-    [[nodiscard]] const raft::sim::RecentEvents& recent_events() const { return recent_events_; }
-    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return recent_events_; }
+    [[nodiscard]] const raft::explain::RecentEvents& recent_events() const {
+        return recent_events_;
+    }
+    [[nodiscard]] raft::explain::RecentEvents& recent_events() { return recent_events_; }
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
     // Whoever reads them calls `BranchMilestones::Update` first.
-    [[nodiscard]] raft::sim::BranchMilestones& milestones() { return milestones_; }
+    [[nodiscard]] raft::explain::BranchMilestones& milestones() { return milestones_; }
     // Returns the caption of the latest round or input. REQUIRES: the list is in sync.
-    [[nodiscard]] raft::sim::StepCaption DescribeStep(raft::sim::History& history,
-                                                      raft::sim::StepSize size);
+    [[nodiscard]] raft::explain::StepCaption DescribeStep(raft::sim::History& history,
+                                                          raft::sim::StepSize size);
     // What captions leave out, until `Clear`.
-    [[nodiscard]] std::optional<raft::sim::HiddenCommands> hidden_commands() const {
+    [[nodiscard]] std::optional<raft::explain::HiddenCommands> hidden_commands() const {
         return hidden_commands_;
     }
-    void HideCommands(raft::sim::HiddenCommands hidden) { hidden_commands_ = hidden; }
+    void HideCommands(raft::explain::HiddenCommands hidden) { hidden_commands_ = hidden; }
 
     // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
     // text or violation among them becomes `notice`.
-    void Sync(raft::sim::History& history, raft::sim::Notice& notice);
+    void Sync(raft::sim::History& history, raft::explain::Notice& notice);
     // Makes the list end at the history's current position, and sets `notice` likewise.
-    void Rebuild(raft::sim::History& history, raft::sim::Notice& notice);
+    void Rebuild(raft::sim::History& history, raft::explain::Notice& notice);
     // Drops all events. Call it when the cluster is replaced.
     void Clear() {
         recent_events_.Clear();
@@ -78,10 +80,10 @@ class EventFeed {
   private:
     void Load(raft::sim::History& history);  // Refills the list with up to 24,000 recent events.
 
-    raft::sim::RecentEvents recent_events_{};
+    raft::explain::RecentEvents recent_events_{};
     EventPageCache page_cache_{};
-    raft::sim::BranchMilestones milestones_{};
-    std::optional<raft::sim::HiddenCommands> hidden_commands_{};
+    raft::explain::BranchMilestones milestones_{};
+    std::optional<raft::explain::HiddenCommands> hidden_commands_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };

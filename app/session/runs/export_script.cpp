@@ -113,7 +113,7 @@ std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
         CopyAnnotations(WithoutPageAnnotations(script, AnnotationsBefore(script, "")));
     if (notes.empty() || !runner.finished(history)) return panels;
     const raft::sim::Position end = runner.ScriptCursor(history).position;
-    const FigureMoment last{end, raft::sim::TimeText(end.at)};
+    const FigureMoment last{end, raft::explain::TimeText(end.at)};
     auto panel = std::ranges::upper_bound(panels, end, {}, &FigureMoment::position);
     // The annotations themselves advance the position beyond a bookmark just before them.
     const bool follows_bookmark =
@@ -126,7 +126,7 @@ std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
 
 // Merges the author's panels into `steps`. One that shows the state of the preceding step replaces
 // that step, and takes from it what it lacks. Several replace all steps up to the last of them.
-void MergeOwnPanels(raft::sim::History& history, const raft::sim::Summary& summary,
+void MergeOwnPanels(raft::sim::History& history, const raft::explain::Summary& summary,
                     std::vector<FigureMoment> own_panels, std::vector<FigureMoment>& steps) {
     for (FigureMoment& own : own_panels) {
         const auto next =
@@ -135,7 +135,7 @@ void MergeOwnPanels(raft::sim::History& history, const raft::sim::Summary& summa
         if (next != steps.begin() &&
             ShowSameState(history, *std::prev(next), own, summary.shows_commit_indexes)) {
             const FigureMoment& step = *--first_replaced;
-            if (own.title == raft::sim::TimeText(own.position.at)) own.title = step.title;
+            if (own.title == raft::explain::TimeText(own.position.at)) own.title = step.title;
             if (own.caption.empty()) own.caption = step.caption;
             if (own.annotations.empty()) own.mark = step.mark;
         }
@@ -160,7 +160,7 @@ void AddShownMarks(Run& run, views::FigureOptions& options) {
 }
 
 // Completes `options` with the view and the marks that suit `summary` and the author's annotations.
-views::FigureOptions OptionsForSummary(raft::sim::Summary summary,
+views::FigureOptions OptionsForSummary(raft::explain::Summary summary,
                                        const std::vector<FigureMoment>& panels,
                                        views::FigureOptions options) {
     using enum raft::sim::ScreenPart;
@@ -219,7 +219,7 @@ raft::LocalizedText WarningOfOtherBranches(const raft::sim::History& history) {
     return raft::FormatText(
         _("the summary follows the branch {name}, and leaves out what happens only on {others}"),
         {{"name", raft::sim::Quote(history.branches()[history.branch()].name)},
-         {"others", raft::sim::JoinWithAnd(names)}});
+         {"others", raft::explain::JoinWithAnd(names)}});
 }
 
 // ---- The script ----
@@ -300,13 +300,13 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::F
     end.position = to.value_or(end.position);
     const raft::sim::EventId after_event =
         from > 0 ? history.At(history.CursorAt(end.branch, from - 1)).last_event() : 0;
-    const raft::sim::Summary summary =
-        Summarize(history, after_event, history.At(end).last_event());
+    const raft::explain::Summary summary =
+        raft::explain::Summarize(history, after_event, history.At(end).last_event());
 
     const views::FigureSettings settings = FigureSettingsHere(run, language);
-    const raft::sim::Translator translator(language, false, &settings.server_names);
+    const raft::explain::Translator translator(language, false, &settings.server_names);
     std::vector<FigureMoment> panels;
-    for (raft::sim::SummaryStep step : summary.steps) {
+    for (raft::explain::SummaryStep step : summary.steps) {
         // A figure puts the servers' names into an annotation, but not into a title or a caption.
         if (step.mark) step.mark->text = raft::LocalizedText(step.mark->text.In(language));
         panels.push_back(
@@ -326,8 +326,8 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::F
                 from > end.position.at
                     ? _("the summary would begin at {from}, but the run ends at {to}")
                     : _("nothing notable happens from {from} to {to}; choose a longer time range"),
-                {{"from", raft::sim::TimeText(from)},
-                 {"to", raft::sim::TimeText(end.position.at)}})};
+                {{"from", raft::explain::TimeText(from)},
+                 {"to", raft::explain::TimeText(end.position.at)}})};
     }
     if (panels.empty())
         return {.warning = _("nothing notable happens in this run, so it has no summary")};

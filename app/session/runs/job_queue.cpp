@@ -109,10 +109,10 @@ void JobQueue::Cancel() {
     if (runner_.is_seeking(history_)) runner_.Jump(history_, runner_.next_line_index(history_));
     document_.Pause();
     document_.Sync();
-    document_.SetNotice({was_rolled_back
-                             ? raft::LocalizedText(_("Cancelled. Nothing was changed."))
-                             : raft::FormatText(_("Stopped at {time}."),
-                                                {{"time", raft::sim::TimeText(history_.now())}})});
+    document_.SetNotice(
+        {was_rolled_back ? raft::LocalizedText(_("Cancelled. Nothing was changed."))
+                         : raft::FormatText(_("Stopped at {time}."),
+                                            {{"time", raft::explain::TimeText(history_.now())}})});
 }
 
 views::JobStatus JobQueue::status() const {
@@ -237,7 +237,7 @@ void JobQueue::StepTo(StepUnit unit) {
             const EventId before = document_.cluster().last_event();
             if (steps_left == 0 || history_.now() >= end_time || !document_.StepOne()) {
                 if (document_.notice().is_outdated || !document_.script_problem())
-                    document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
+                    document_.SetNotice({NoFurther(unit), raft::explain::Tone::kNotable});
                 return true;
             }
             const bool reached = unit == StepUnit::kBookmark

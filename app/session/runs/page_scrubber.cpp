@@ -20,7 +20,7 @@ void PageScrubber::Update(const Document& document,
     track_ = raft::course::PageTrack(*history_, way->from, {way->branch, way->to});
 }
 
-void PageScrubber::Seek(float fraction, const raft::sim::RecentEvents& recent_events) {
+void PageScrubber::Seek(float fraction, const raft::explain::RecentEvents& recent_events) {
     if (track_.empty() || fraction >= 1) return Release();
     if (!is_rewound()) {
         history_->Go({way_->branch, way_->to});

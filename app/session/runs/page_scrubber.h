@@ -22,14 +22,14 @@ class PageScrubber {
                 const std::optional<raft::course::LessonRunner::Way>& way);
     // Shows the run at `fraction` of the way, in [0, 1]. At 1, that is the page itself.
     // `recent_events` is the page's. Does nothing if there is no way.
-    void Seek(float fraction, const raft::sim::RecentEvents& recent_events);
+    void Seek(float fraction, const raft::explain::RecentEvents& recent_events);
     // Shows the page itself.
     void Release() { fraction_ = 1; }
 
     // Whether the following two are to be drawn instead of the document's.
     [[nodiscard]] bool is_rewound() const { return fraction_ < 1; }
     [[nodiscard]] raft::sim::History& history() { return *history_; }
-    [[nodiscard]] raft::sim::RecentEvents& recent_events() { return recent_events_; }
+    [[nodiscard]] raft::explain::RecentEvents& recent_events() { return recent_events_; }
     // Returns what the views draw, given the position of the lesson's own history.
     [[nodiscard]] render::views::ScrubberState StateAt(const raft::sim::Position& position) const;
 
@@ -37,7 +37,7 @@ class PageScrubber {
     std::optional<raft::course::LessonRunner::Way> way_{};
     std::array<std::uint64_t, 3> version_{};       // Identifies the document and its branches.
     std::optional<raft::sim::History> history_{};  // Set if there is a way.
-    raft::sim::RecentEvents recent_events_{};
+    raft::explain::RecentEvents recent_events_{};
     raft::course::PageTrack track_{};
     float fraction_ = 1;
 };

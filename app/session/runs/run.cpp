@@ -116,7 +116,7 @@ bool Run::playing() const {
                                             : document_.playback().playing();
 }
 
-raft::sim::Speed Run::speed() const {
+raft::explain::Speed Run::speed() const {
     if (!lesson_.lesson_runner().active()) return document_.speed();
     return raft::course::LessonRunner::kAnimationMicrosPerRealMs;
 }

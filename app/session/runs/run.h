@@ -66,7 +66,7 @@ class Run {
     void Advance(raft::sim::Micros elapsed);
     // Whether simulated time is running, by playback or between two pages, and at what speed.
     [[nodiscard]] bool playing() const;
-    [[nodiscard]] raft::sim::Speed speed() const;
+    [[nodiscard]] raft::explain::Speed speed() const;
 
     // ---- Runs that start from this one, and leave it unchanged ----
 

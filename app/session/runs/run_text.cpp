@@ -31,8 +31,8 @@ struct ActionSentence {
 };
 
 // A step tells the crashes, restarts or snapshots of one instant together, at the last of them.
-bool AreToldTogether(const raft::sim::Fact& action, const raft::sim::Fact& next) {
-    namespace facts = raft::sim::facts;
+bool AreToldTogether(const raft::explain::Fact& action, const raft::explain::Fact& next) {
+    namespace facts = raft::explain::facts;
     if (action.at != next.at || action.event == next.event ||
         action.body.index() != next.body.index())
         return false;
@@ -46,10 +46,11 @@ bool AreToldTogether(const raft::sim::Fact& action, const raft::sim::Fact& next)
 std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History& history,
                                                              raft::sim::EventId after_event,
                                                              raft::sim::EventId last_event) {
+    namespace explain = raft::explain;
     namespace sim = raft::sim;
     constexpr sim::EventId kSliceEvents = 50'000;
     std::map<sim::EventId, ActionSentence> sentences;
-    sim::FactLog log;
+    explain::FactLog log;
     for (sim::EventId seen = after_event; seen < last_event; seen += kSliceEvents) {
         const sim::EventId last = std::min(seen + kSliceEvents, last_event);
         for (const sim::Event& event : history.Events(history.branch(), seen + 1, last)) {
@@ -58,18 +59,18 @@ std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History&
             const auto* const done = std::get_if<sim::CommandEvent>(&event.body);
             if (done != nullptr &&
                 done->command.Is<sim::FireTimeout, sim::SendHeartbeats, sim::Hold, sim::Release>())
-                sentences[event.id] = {raft::sim::DescribeAction(done->command).text,
+                sentences[event.id] = {raft::explain::DescribeAction(done->command).text,
                                        done->command.Is<sim::FireTimeout>()};
         }
     }
-    const sim::Fact* previous = nullptr;
-    for (const sim::Fact& fact : log.milestones()) {
+    const explain::Fact* previous = nullptr;
+    for (const explain::Fact& fact : log.milestones()) {
         if (!fact.is_action()) continue;
-        const bool is_write = fact.Is<sim::facts::Requested>() && !fact.entries.empty();
-        sentences[fact.event] = {DescribeFact(fact).sentence,
-                                 !is_write && !fact.Is(sim::facts::Acted::Kind::kSetting)};
+        const bool is_write = fact.Is<explain::facts::Requested>() && !fact.entries.empty();
+        sentences[fact.event] = {raft::explain::DescribeFact(fact).sentence,
+                                 !is_write && !fact.Is(explain::facts::Acted::Kind::kSetting)};
         // The picture shows the sides.
-        if (const auto* const action = fact.As<sim::facts::Acted>();
+        if (const auto* const action = fact.As<explain::facts::Acted>();
             action != nullptr && action->command.Is<sim::Partition>())
             sentences[fact.event].text = _("The network was partitioned.");
         if (previous != nullptr && AreToldTogether(*previous, fact)) {
@@ -98,8 +99,8 @@ std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history, raft::sim::
     std::vector<raft::sim::EventId> actions;
     actions.reserve(sentences.size());
     for (const auto& [event, sentence] : sentences) actions.push_back(event);
-    for (const raft::sim::SummaryStep& step :
-         Summarize(history, after_event, last_event, actions).steps)
+    for (const raft::explain::SummaryStep& step :
+         raft::explain::Summarize(history, after_event, last_event, actions).steps)
         stop_after(step.last_event).step = step;
     for (const auto& [event, sentence] : sentences) {
         SummaryStop& stop = stop_after(event);
@@ -181,7 +182,7 @@ raft::LocalizedText DescribeLastActions(const raft::sim::History& history) {
         if (KindOf(command) != raft::sim::CommandKind::kAction ||
             command.Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
             continue;
-        text = raft::sim::JoinSentences(raft::sim::DescribeAction(command).text, text);
+        text = raft::sim::JoinSentences(raft::explain::DescribeAction(command).text, text);
         count += 1;
     }
     return text;

@@ -15,7 +15,7 @@ namespace app::session {
 // Where a video or a lecture stops to tell a run.
 struct SummaryStop {
     raft::sim::Position position{};
-    raft::sim::SummaryStep step{};
+    raft::explain::SummaryStep step{};
     // It only tells actions. It has no title, and its text stays true as the run goes on.
     bool is_action = false;
 };

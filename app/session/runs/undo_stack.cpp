@@ -162,7 +162,7 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
     UndoStep step{.cursor_before = history.cursor(), .branch = history.branch()};
     if (IsAction(command)) {
         step.kind = UndoStep::Kind::kAction;
-        step.text = raft::sim::SentenceOf(command);
+        step.text = raft::explain::SentenceOf(command);
     } else if (command.As<raft::sim::MakeBranch>() != nullptr) {
         step.kind = UndoStep::Kind::kBranch;
         step.text = _("A branch was started.");

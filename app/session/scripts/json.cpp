@@ -528,7 +528,8 @@ Json DescribedEventJson(History& history, EventId id) {
     const auto events = history.Events(history.branch(), id, id);
     if (events.empty()) return nullptr;
     Json json = EventJson(events.front());
-    json["text"] = WithOwnNames(raft::sim::Describe(events.front()).text, history.cluster());
+    json["text"] = raft::explain::WithOwnNames(raft::explain::Describe(events.front()).text,
+                                               history.cluster());
     return json;
 }
 
@@ -596,7 +597,7 @@ Json ServerJson(const Cluster& cluster, const Server& server, const LogIndexRang
     const raft::Node& node = server.node();
     const std::vector<std::string> names = OwnNamesOf(cluster, raft::Language::kEnglish);
     const std::string own_name =
-        raft::sim::Translator(raft::Language::kEnglish, false, &names).Server(server.id());
+        raft::explain::Translator(raft::Language::kEnglish, false, &names).Server(server.id());
     if (!cluster.Knows(raft::sim::Knowledge::kInternals)) {
         // What is unknown is null or omitted.
         const bool knows_log = cluster.Knows(raft::sim::Knowledge::kLogs);
@@ -652,7 +653,7 @@ Json EventJson(const raft::sim::Event& event) {
     Json json = {{"id", event.id},
                  {"cause", event.cause == 0 ? Json(nullptr) : Json(event.cause)},
                  {"at_us", event.at},
-                 {"kind", raft::sim::KindName(event)},
+                 {"kind", raft::explain::KindName(event)},
                  {"server", NameJson(event.server)}};
     std::visit(AddBody{json}, event.body);
     if (event.hide_reasons) json.erase("reason");
@@ -665,11 +666,11 @@ static Json VerdictsJson(const Cluster& cluster) {
     for (std::size_t i = 0; i < raft::sim::PropertyCountOf(cluster); ++i) {
         const auto [property, kind, detail] =
             raft::sim::VerdictOf(cluster, static_cast<raft::Property>(i));
-        verdicts.push_back(
-            {{"name", raft::NameOf(property)},
-             {"verdict", kKindNames[static_cast<std::size_t>(kind)]},
-             {"detail",
-              detail.empty() ? Json(nullptr) : Json(WithOwnNames(detail.english(), cluster))}});
+        verdicts.push_back({{"name", raft::NameOf(property)},
+                            {"verdict", kKindNames[static_cast<std::size_t>(kind)]},
+                            {"detail", detail.empty() ? Json(nullptr)
+                                                      : Json(raft::explain::WithOwnNames(
+                                                            detail.english(), cluster))}});
     }
     return verdicts;
 }
@@ -693,9 +694,10 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& log_range) {
     }
     Json violations = Json::array();
     for (const raft::Violation& violation : cluster.violations()) {
-        violations.push_back({{"name", raft::NameOf(violation.property)},
-                              {"server", NameJson(violation.server)},
-                              {"detail", WithOwnNames(violation.detail.english(), cluster)}});
+        violations.push_back(
+            {{"name", raft::NameOf(violation.property)},
+             {"server", NameJson(violation.server)},
+             {"detail", raft::explain::WithOwnNames(violation.detail.english(), cluster)}});
     }
     Json stalls = Json::array();
     for (const raft::sim::StallEvent& stall : cluster.stalls()) {

@@ -20,15 +20,15 @@ DemoCluster::DemoCluster() : workspace_(LoadScriptText("demo", "seed 234\ncluste
 
 // A round trip is much shorter than an election timeout, so at any one speed a viewer either waits
 // for the timers or misses the votes. Automatic speed would linger on every single vote.
-raft::sim::Speed DemoCluster::CurrentSpeed() const {
-    constexpr raft::sim::Speed kTimeoutSpeed = 90;
-    constexpr raft::sim::Speed kRoundTripSpeed = 8;
+raft::explain::Speed DemoCluster::CurrentSpeed() const {
+    constexpr raft::explain::Speed kTimeoutSpeed = 90;
+    constexpr raft::explain::Speed kRoundTripSpeed = 8;
     const raft::sim::Cluster& cluster = workspace_.run().cluster();
     if (const auto leader = cluster.leader()) {
         const raft::Node& node = cluster.server(*leader).node();
         const bool is_replicating =
             tour_ == Tour::kWritten && node.commit_index() < node.log().last_index();
-        return is_replicating ? kRoundTripSpeed : raft::sim::kSpeedDefault;
+        return is_replicating ? kRoundTripSpeed : raft::explain::kSpeedDefault;
     }
     const bool is_voting = std::ranges::any_of(cluster.servers(), IsRunningCandidate) &&
                            !cluster.network().InFlight().empty();

@@ -37,7 +37,7 @@ class DemoCluster {
 
     // Takes the next step of the tour if it is due or, if `skips`, after skipping to its time.
     void ContinueTour(bool skips);
-    [[nodiscard]] raft::sim::Speed CurrentSpeed() const;
+    [[nodiscard]] raft::explain::Speed CurrentSpeed() const;
 
     Workspace workspace_;
     Tour tour_ = Tour::kBegun;

@@ -188,7 +188,7 @@ bool Workspace::ReturnToPage(std::size_t page) {
     return run().lesson().ReturnToPage(page);
 }
 
-void Workspace::Notify(const raft::sim::Notice& notice) const {
+void Workspace::Notify(const raft::explain::Notice& notice) const {
     run().document().SetNotice({.text = notice.text,
                                 .tone = notice.tone,
                                 .is_user_response = true,

@@ -99,7 +99,7 @@ class Workspace {
     // that yet.
     bool ReturnToPage(std::size_t page);
     // Shows the result of saving or exporting a file as the notice of `run()`.
-    void Notify(const raft::sim::Notice& notice) const;
+    void Notify(const raft::explain::Notice& notice) const;
     [[nodiscard]] bool quit_requested() const { return quit_requested_; }
 
     // ---- Opening (workspace_opening.cpp) ----

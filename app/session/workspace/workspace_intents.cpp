@@ -141,7 +141,7 @@ struct Workspace::IntentHandler {
     }
     void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
     void operator()(const views::SetSpeed& set) const {
-        document.SetSpeed(raft::sim::SpeedFrom(set.speed));
+        document.SetSpeed(raft::explain::SpeedFrom(set.speed));
     }
     void operator()(const views::StepForward& step) const {
         lesson.DiscardUndoneFuture();
@@ -216,7 +216,7 @@ struct Workspace::IntentHandler {
 
     void operator()(views::CancelJob /*intent*/) const {
         if (std::exchange(workspace.opening_, std::nullopt)) {
-            document.SetNotice({_("Cancelled. Nothing was changed."), raft::sim::Tone::kPlain});
+            document.SetNotice({_("Cancelled. Nothing was changed."), raft::explain::Tone::kPlain});
         } else if (!run.jobs().done()) {
             workspace.deferred_intents_.clear();
             run.jobs().Cancel();

@@ -58,7 +58,7 @@ struct Scenario {
     bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
     LocalizedText takeaway{};        // The rule that a lesson teaches.
     LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
-    std::string rule_id{};           // Its `sim::RuleSpec::id`; may be empty.
+    std::string rule_id{};           // Its `explain::RuleSpec::id`; may be empty.
     std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.

@@ -163,8 +163,8 @@ SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck
 }
 
 // Whether the user's latest action was to heal the network.
-bool HasJustHealed(std::span<const sim::Fact> milestones) {
-    using namespace sim::facts;
+bool HasJustHealed(std::span<const explain::Fact> milestones) {
+    using namespace explain::facts;
     for (auto fact = milestones.rbegin(); fact != milestones.rend(); ++fact) {
         if (const auto* const action = fact->As<Acted>()) return action->kind == Acted::Kind::kHeal;
         if (fact->Is<Requested>() || fact->Is<Crashed>()) break;
@@ -173,10 +173,10 @@ bool HasJustHealed(std::span<const sim::Fact> milestones) {
 }
 
 // REQUIRES: `HasWorkingLeader(cluster)`.
-SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Fact> milestones) {
-    using namespace sim::facts;
+SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const explain::Fact> milestones) {
+    using namespace explain::facts;
     const auto count = [&]<class Kind>(const Kind& /*kind*/) {
-        return std::ranges::count_if(milestones, &sim::Fact::Is<Kind>);
+        return std::ranges::count_if(milestones, &explain::Fact::Is<Kind>);
     };
     const Node& leader = cluster.server(*cluster.leader()).node();
     const std::vector<NodeId>& voters = leader.configuration().voters;
@@ -213,7 +213,7 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Fact>
     if (count(Overwritten{}) == 0 && count(SteppedDown{}) < 3 && !HasJustHealed(milestones) &&
         !cluster.options().node.check_quorum && voters.size() >= 3 && Contains(voters, leader.id()))
         steps.push_back(PartitionStep(leader));
-    if (std::ranges::none_of(milestones, &sim::Fact::commits_configuration)) {
+    if (std::ranges::none_of(milestones, &explain::Fact::commits_configuration)) {
         const NodeId id{static_cast<std::uint32_t>(cluster.servers().size() + 1)};
         steps.push_back({{_("Add a server"), sim::ChangeMembers{{ChangeKind::kAdd, id, {}}}},
                          [id](const sim::Cluster& later) {
@@ -247,11 +247,11 @@ bool IsUnderWay(const sim::Cluster& cluster) {
 }  // namespace
 
 std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
-                                  std::span<const sim::Fact> milestones) {
+                                  std::span<const explain::Fact> milestones) {
     // Trying a step on a larger or busier cluster would make a frame late.
     constexpr std::size_t kServersMax = 9;
     if (cluster.is_read_only() || cluster.servers().size() > kServersMax ||
-        sim::IsUnderLoad(cluster))
+        explain::IsUnderLoad(cluster))
         return std::nullopt;
     const bool has_leader = HasWorkingLeader(cluster);
     if (has_leader && IsUnderWay(cluster)) return std::nullopt;

@@ -21,6 +21,6 @@ struct Suggestion {
 // The step has had its intended effect on a copy of the cluster.
 // Returns nullopt while an election or a request is under way, and if nothing is left that works.
 [[nodiscard]] std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
-                                                std::span<const sim::Fact> milestones);
+                                                std::span<const explain::Fact> milestones);
 
 }  // namespace raft::course

@@ -204,17 +204,18 @@ std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
 // Returns `text`, followed by the first obstacles to `predicate` that `why not` finds.
 LocalizedText WithObstacles(LocalizedText text, const sim::Predicate& predicate,
                             const sim::Cluster& cluster) {
-    using enum sim::Obstacle::Kind;
+    using enum explain::Obstacle::Kind;
     constexpr std::size_t kObstaclesMax = 2;
     const auto goal = GoalBehind(predicate, cluster);
     if (!goal) return text;
-    std::vector<sim::Obstacle> obstacles;
-    for (const sim::Precondition& precondition : ExplainWhyNot(cluster, *goal).preconditions) {
-        for (const sim::Obstacle& obstacle : precondition.obstacles) {
+    std::vector<explain::Obstacle> obstacles;
+    for (const explain::Precondition& precondition :
+         explain::ExplainWhyNot(cluster, *goal).preconditions) {
+        for (const explain::Obstacle& obstacle : precondition.obstacles) {
             // The page itself says that timers are held, and which rule is broken.
             const bool is_known =
                 obstacle.kind == kTime || obstacle.kind == kHeld || obstacle.kind == kSetting ||
-                std::ranges::count(obstacles, obstacle.text, &sim::Obstacle::text) > 0;
+                std::ranges::count(obstacles, obstacle.text, &explain::Obstacle::text) > 0;
             // How fast a crashed server would answer is beside the point.
             const bool is_moot = obstacle.kind == kSlow && cluster.Has(obstacle.other_server) &&
                                  !cluster.server(obstacle.other_server).up();
@@ -223,7 +224,7 @@ LocalizedText WithObstacles(LocalizedText text, const sim::Predicate& predicate,
     }
     // A crashed server is evident in the picture.
     std::stable_partition(obstacles.begin(), obstacles.end(),
-                          [](const sim::Obstacle& obstacle) { return obstacle.kind != kDown; });
+                          [](const explain::Obstacle& obstacle) { return obstacle.kind != kDown; });
     for (std::size_t i = 0; i < std::min(obstacles.size(), kObstaclesMax); ++i)
         text = sim::JoinSentences(text, obstacles[i].text);
     return text;

@@ -31,7 +31,8 @@ PageTrack::PageTrack(sim::History& history, const sim::Position& from,
         for (const sim::Event& event : history.cluster().events()) {
             if (std::holds_alternative<sim::SayEvent>(event.body)) continue;
             has_events = true;
-            if (sim::IsMainEvent(event, sim::IsUnderLoad(history.cluster()))) is_main.back() = true;
+            if (explain::IsMainEvent(event, explain::IsUnderLoad(history.cluster())))
+                is_main.back() = true;
         }
         history.ClearEvents();
         points_.push_back({history.position(), history.cluster().last_event()});

@@ -61,7 +61,7 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
         AppendSentence(
             question.explanation,
             FormatText(_("A run with {n} servers:"), {{"n", run->final_cluster.servers().size()}}));
-        for (const LocalizedText& line : NumberedLines(run->counterexample.outline))
+        for (const LocalizedText& line : explain::NumberedLines(run->counterexample.outline))
             AppendSentence(question.explanation, line);
     }
 

@@ -8,7 +8,7 @@
 #include "raft/base/check.h"
 #include "raft/sim/script/command_table.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -293,4 +293,4 @@ double Slower(double speed) {
     return speed;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

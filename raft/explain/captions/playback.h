@@ -17,7 +17,7 @@
 #include "raft/sim/history/stepping.h"
 #include "raft/sim/types/time.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // Virtual microseconds per real millisecond: 1000 is real time, and 1 is 1/1000 of it.
 using Speed = std::int64_t;
@@ -160,4 +160,4 @@ inline constexpr std::array<double, 5> kSpeedPresets{0.01, 0.05, 0.2, 1, 5};
 [[nodiscard]] double Faster(double speed);
 [[nodiscard]] double Slower(double speed);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -8,7 +8,7 @@
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -289,4 +289,4 @@ LocalizedText DescribeWaitForLeader(const Request& request) {
         {{"client", PrintClient(request.client)}});
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

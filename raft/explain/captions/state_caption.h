@@ -2,9 +2,10 @@
 #pragma once
 
 #include "raft/base/i18n.h"
+#include "raft/explain/sim_names.h"
 #include "raft/sim/cluster/cluster.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // Returns one or two sentences in the present tense, such as "Two leaders. Only S2 can reach a
 // majority, so S1 cannot commit x=2." They depend only on the current state, and their causes come
@@ -18,4 +19,4 @@ namespace raft::sim {
 // Says that there is no leader, and that the client of `request` waits for one.
 [[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -11,7 +11,7 @@
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -735,4 +735,4 @@ LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_eve
     return say != nullptr ? say->text : LocalizedText();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -11,7 +11,7 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/rounds.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 struct Fact;
 
@@ -59,4 +59,4 @@ void NameEntriesByIndex(Fact& fact);
 // Returns the script's text if that is what the latest input has shown; otherwise an empty text.
 [[nodiscard]] LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

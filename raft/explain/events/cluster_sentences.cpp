@@ -9,7 +9,7 @@
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Client requests ----
 
@@ -680,4 +680,4 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEve
                                                                   : Tone::kPlain};
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

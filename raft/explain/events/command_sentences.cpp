@@ -17,7 +17,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -364,9 +364,9 @@ ActionDescription DescriptionOf(const SetBug& action) {
     const MsgId text = !action.enabled ? _("A rule of Raft was restored: {rule}")
                        : action.server ? _("A rule of Raft was changed on {server}: {description}")
                                        : _("A rule of Raft was changed: {description}");
-    return {FormatText(text, {{"rule", SpecOf(action.bug).correct_rule_text},
+    return {FormatText(text, {{"rule", sim::SpecOf(action.bug).correct_rule_text},
                               {"server", PrintServer(action.server.value_or(NodeId{}))},
-                              {"description", SpecOf(action.bug).description}}),
+                              {"description", sim::SpecOf(action.bug).description}}),
             action.enabled ? AsMilestone::kFault : AsMilestone::kPlain};
 }
 
@@ -513,4 +513,4 @@ LocalizedText SentenceOf(const Command& command) {
                                 : _("The cluster was set up.");
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

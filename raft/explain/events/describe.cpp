@@ -8,7 +8,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Descriptions ----
 
@@ -64,7 +64,7 @@ EventDescription EventFormatter::Say(const DescriptionTemplate& description,
     if (event_.bugs.empty()) return result;
     for (const Bug bug : event_.bugs.List()) {
         // Without a caption, only the usual sentence can tell whether the bug made a difference.
-        const BugSpec& spec = SpecOf(bug);
+        const BugSpec& spec = sim::SpecOf(bug);
         if ((spec.caption.empty() && description.tone != Tone::kBad) || !ActsIn(bug, event_))
             continue;
         if (!spec.caption.empty()) result.text = Substitute(In(spec.caption), args);
@@ -305,7 +305,7 @@ LocalizedText DescribeInAllLanguages(const Event& event) {
 }
 
 bool ActsIn(Bug bug, const Event& event) {
-    const std::vector<std::string>& event_names = SpecOf(bug).affected_event_kinds;
+    const std::vector<std::string>& event_names = sim::SpecOf(bug).affected_event_kinds;
     if (event_names.empty()) return false;
     const std::string verdict = VisitBody(event, [](const auto& body) -> const char* {
         if constexpr (requires { SpecOf(body.verdict); }) return SpecOf(body.verdict).name;
@@ -318,4 +318,4 @@ bool ActsIn(Bug bug, const Event& event) {
     });
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

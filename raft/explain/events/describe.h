@@ -17,7 +17,7 @@
 #include "raft/protocol/membership_change.h"
 #include "raft/sim/types/cluster_event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 using raft::Language;
 using raft::MsgId;
@@ -192,4 +192,4 @@ struct ActionDescription {
 // Returns what `command` did, as a sentence without script syntax. REQUIRES: `IsAction(command)`.
 [[nodiscard]] LocalizedText SentenceOf(const Command& command);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -5,7 +5,7 @@
 #include "raft/explain/events/describe.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Roles, terms, leaders, timers ----
 
@@ -296,4 +296,4 @@ EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted
         {{"voter", PrintServer(event.voter)}, {"term", event.term}, {"tally", tally}});
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -9,7 +9,7 @@
 
 #include "raft/protocol/event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -248,4 +248,4 @@ EventId FocusOf(const FindEvent& find_event, const Cluster& cluster, bool paused
     return FindLast(find_event, 0, cluster.last_event(), cluster.now(), IsHeartbeatRound);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

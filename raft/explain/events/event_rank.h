@@ -5,12 +5,13 @@
 
 #include <functional>
 
+#include "raft/explain/sim_names.h"
 #include "raft/protocol/message.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/types/cluster_event.h"
 #include "raft/sim/types/time.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // Returns the event with this id, or null. The pointer need only be valid until the next call.
 using FindEvent = std::function<const Event*(EventId)>;
@@ -55,4 +56,4 @@ using FindEvent = std::function<const Event*(EventId)>;
 // heartbeats, returns the event of its heartbeat timer instead of 0.
 [[nodiscard]] EventId FocusOf(const FindEvent& find_event, const Cluster& cluster, bool paused);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -7,7 +7,7 @@
 #include "raft/explain/events/translator.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Membership changes, catch-up and leadership transfer ----
 
@@ -173,4 +173,4 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LeaseTaken&
                          {{"left", PrintDuration(event.lease_remaining)}, {"term", event.term}});
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

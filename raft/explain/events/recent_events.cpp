@@ -8,7 +8,7 @@
 #include "raft/explain/events/event_rank.h"
 #include "raft/sim/history/history_queries.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -175,4 +175,4 @@ const Event* RecentEvents::last_major_event() const {
     return major_events_.empty() ? nullptr : &major_events_.back();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -10,7 +10,7 @@
 #include "raft/sim/types/cluster_event.h"
 #include "raft/sim/types/time.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // A status message for the user.
 struct Notice {
@@ -110,4 +110,4 @@ class RecentEvents {
 // too many.
 [[nodiscard]] bool IsMajorEvent(const Event& event);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

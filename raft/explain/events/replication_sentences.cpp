@@ -3,7 +3,7 @@
 #include "raft/explain/events/describe.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Logs: consistency checks, changes, proposals and ignored messages ----
 
@@ -220,4 +220,4 @@ EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJud
                                        {"stored", event.bytes_stored}});
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -10,7 +10,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- Times, durations and numbers ----
 
@@ -358,7 +358,7 @@ std::string Translator::Say(const MsgId& text, const Placeholders& placeholders)
 }
 
 EventDescription Translator::Describe(const Event& event) const {
-    EventDescription description = sim::Describe(event, language_);
+    EventDescription description = explain::Describe(event, language_);
     if (!use_classroom_names_ && server_names_ == nullptr) return description;
     description.rule_text = Relabel(std::move(description.rule_text));
     description.text = Relabel(std::move(description.text));
@@ -394,4 +394,4 @@ std::string WithOwnNames(std::string text, const Cluster& cluster, Language lang
     return Translator(language, false, &names).Relabel(std::move(text));
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -14,8 +14,10 @@
 #include "raft/sim/types/time.h"
 
 namespace raft::sim {
-
 class Cluster;
+}  // namespace raft::sim
+
+namespace raft::explain {
 
 inline constexpr MsgId kLanguageName = _("English", "the name of this language");
 inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in short");
@@ -107,4 +109,4 @@ class Translator {
 [[nodiscard]] std::string WithOwnNames(std::string text, const Cluster& cluster,
                                        Language language = Language::kEnglish);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

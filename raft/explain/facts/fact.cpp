@@ -9,7 +9,7 @@
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/message_commands.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -306,4 +306,4 @@ bool MergeServers(Fact& fact, const Fact& later) {
     return true;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

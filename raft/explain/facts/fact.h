@@ -20,7 +20,7 @@
 #include "raft/explain/events/describe.h"
 #include "raft/sim/types/cluster_event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // An entry that a sentence can name.
 struct NamedEntry {
@@ -360,4 +360,4 @@ struct FactText {
 // Returns the scenario id of the lesson about `fact`, or an empty string.
 [[nodiscard]] std::string_view LessonAbout(const Fact& fact);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

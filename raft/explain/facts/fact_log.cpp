@@ -12,7 +12,7 @@
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -853,4 +853,4 @@ void BranchMilestones::Update(History& history, const RecentEvents& recent_event
         std::ranges::upper_bound(all(), cursor, {}, &Fact::event) - all().begin());
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -21,7 +21,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/types/cluster_event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // Derives facts from events alone, so they do not depend on how a position was reached. It names
 // the writes that a command has issued, no-ops and configurations. Generated load has no facts.
@@ -195,4 +195,4 @@ class BranchMilestones {
     std::size_t past_count_ = 0;
 };
 
-}  // namespace raft::sim
+}  // namespace raft::explain

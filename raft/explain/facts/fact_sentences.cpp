@@ -7,7 +7,7 @@
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -972,4 +972,4 @@ std::string_view LessonAbout(const Fact& fact) {
     return "lesson-17-read-index";
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -8,7 +8,7 @@
 
 #include "raft/protocol/vote.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 std::vector<SplitVote> SplitVoteDetector::Add(const Event& event) {
     const auto* const node_event = std::get_if<NodeEvent>(&event.body);
@@ -123,4 +123,4 @@ bool SplitVoteDetector::IsSplit(Term term, const Election& election) const {
     return is_contested;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -5,10 +5,11 @@
 #include <set>
 #include <vector>
 
+#include "raft/explain/sim_names.h"
 #include "raft/protocol/configuration.h"
 #include "raft/sim/types/cluster_event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // An election that nobody can win any more with the servers that are running, although a candidate
 // would have had a majority with those that refused it only because they had voted for another.
@@ -50,4 +51,4 @@ class SplitVoteDetector {
     std::set<NodeId> crashed_servers_{};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -9,7 +9,7 @@
 #include "raft/explain/rules/rules.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -548,4 +548,4 @@ std::string Cite(const RuleSource& source, Language language) {
     return text;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -17,7 +17,7 @@
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -1012,12 +1012,12 @@ bool CanCause(Bug bug, const StallEvent& stall) {
     if (stall.cause == kSplitVotes)
         return bug == Bug::kEqualTimeouts || bug == Bug::kRefusalRestartsTimer;
     // The other known causes are faults or settings.
-    return stall.cause == kNotKnown && SpecOf(bug).violates_liveness;
+    return stall.cause == kNotKnown && sim::SpecOf(bug).violates_liveness;
 }
 
 // Whether `bug` can violate `property` in a run that has had no other violation.
 bool CanCause(Bug bug, Property property) {
-    const BugViolations& violations = SpecOf(bug).violated_properties;
+    const BugViolations& violations = sim::SpecOf(bug).violated_properties;
     if (property == Property::kElectionSafety) return violations.election_safety;
     return property == Property::kLinearizability ? violations.linearizability
                                                   : violations.log_properties;
@@ -1235,4 +1235,4 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find_event, const Cl
     return rules;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

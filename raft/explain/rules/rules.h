@@ -18,7 +18,7 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/types/cluster_event.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // ---- The table ----
 
@@ -125,4 +125,4 @@ constexpr EventId kRuleTraceLookaheadEvents = 128;
 [[nodiscard]] RuleTrace TraceRules(const Event* event, const EventLookup& find_event,
                                    const Cluster& cluster, Language language);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -13,7 +13,7 @@
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -1053,4 +1053,4 @@ std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context) {
     return items;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -7,7 +7,7 @@
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -944,4 +944,4 @@ std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cl
         say(_("{leader} remained the leader of term {term}, and {servers} followed it."))};
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

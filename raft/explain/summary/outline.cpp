@@ -10,7 +10,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -649,7 +649,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event,
             step.title = TitleOfFact(item);
         }
         for (const Bug bug : item.bugs) {
-            const BugSpec& spec = SpecOf(bug);
+            const BugSpec& spec = sim::SpecOf(bug);
             step.text =
                 JoinSentences(step.text, FormatText(_("Here the changed rule took effect: {what}"),
                                                     {{"what", spec.description}}));
@@ -694,4 +694,4 @@ std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& opt
     return steps;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -9,7 +9,7 @@
 #include "raft/explain/facts/fact_log.h"
 #include "raft/explain/summary/summary.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // Where a changed rule makes the difference.
 struct RuleMark {
@@ -38,4 +38,4 @@ struct OutlineOptions {
 // seen, in order of time. REQUIRES: `log` keeps minor facts.
 [[nodiscard]] std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& options);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -10,7 +10,7 @@
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace {
 
@@ -607,4 +607,4 @@ std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
     return lines;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -10,7 +10,7 @@
 #include "raft/sim/commands/figure_commands.h"
 #include "raft/sim/history/history.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 struct SummaryStep {
     // Its events are [`first_event`, `last_event`]. Its picture shows the state after the last.
@@ -50,4 +50,4 @@ struct Summary {
 // Returns one line for each step: "(1) ...".
 [[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

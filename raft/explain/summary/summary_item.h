@@ -14,7 +14,7 @@
 
 #include "raft/explain/summary/summary.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 struct SummaryItem {
     // How much it deserves a step of its own, in ascending order. Without one, a detail or a round
@@ -146,4 +146,4 @@ inline constexpr MsgId kJointWithAnd = _("{clause}, and {next}");
 [[nodiscard]] LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences,
                                           const MsgId& last_joint = kJointWithAnd);
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -2,9 +2,7 @@
 
 #include "raft/explain/verdicts/verdicts.h"
 
-namespace raft::sim {
-
-namespace cluster_verdicts {
+namespace raft::explain::cluster_verdicts {
 
 using enum Tone;
 using enum EventImportance;
@@ -366,34 +364,36 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
 };
 // clang-format on
 
-}  // namespace cluster_verdicts
+}  // namespace raft::explain::cluster_verdicts
 
-VerdictTable<RequestStep> TableOf(EnumTag<RequestStep>) {
-    return CompleteTable<cluster_verdicts::kRequestSteps>();
+namespace raft::sim {
+
+explain::VerdictTable<RequestStep> TableOf(EnumTag<RequestStep>) {
+    return CompleteTable<explain::cluster_verdicts::kRequestSteps>();
 }
-VerdictTable<RequestStatus> TableOf(EnumTag<RequestStatus>) {
-    return CompleteTable<cluster_verdicts::kRequestStatuses>();
+explain::VerdictTable<RequestStatus> TableOf(EnumTag<RequestStatus>) {
+    return CompleteTable<explain::cluster_verdicts::kRequestStatuses>();
 }
-VerdictTable<MessageFate> TableOf(EnumTag<MessageFate>) {
-    return CompleteTable<cluster_verdicts::kMessageFates>();
+explain::VerdictTable<MessageFate> TableOf(EnumTag<MessageFate>) {
+    return CompleteTable<explain::cluster_verdicts::kMessageFates>();
 }
-PhraseTable<LossReason> TableOf(EnumTag<LossReason>) {
-    return CompleteTable<cluster_verdicts::kLossReasons>();
+explain::PhraseTable<LossReason> TableOf(EnumTag<LossReason>) {
+    return CompleteTable<explain::cluster_verdicts::kLossReasons>();
 }
-VerdictTable<Timer> TableOf(EnumTag<Timer>) {
-    return CompleteTable<cluster_verdicts::kTimers>();
+explain::VerdictTable<Timer> TableOf(EnumTag<Timer>) {
+    return CompleteTable<explain::cluster_verdicts::kTimers>();
 }
-VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>) {
-    return CompleteTable<cluster_verdicts::kLifecycleChanges>();
+explain::VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>) {
+    return CompleteTable<explain::cluster_verdicts::kLifecycleChanges>();
 }
-VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>) {
-    return CompleteTable<cluster_verdicts::kDiskReasons>();
+explain::VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>) {
+    return CompleteTable<explain::cluster_verdicts::kDiskReasons>();
 }
-VerdictTable<Stall> TableOf(EnumTag<Stall>) {
-    return CompleteTable<cluster_verdicts::kStalls>();
+explain::VerdictTable<Stall> TableOf(EnumTag<Stall>) {
+    return CompleteTable<explain::cluster_verdicts::kStalls>();
 }
-PhraseTable<StallCause> TableOf(EnumTag<StallCause>) {
-    return CompleteTable<cluster_verdicts::kStallCauses>();
+explain::PhraseTable<StallCause> TableOf(EnumTag<StallCause>) {
+    return CompleteTable<explain::cluster_verdicts::kStallCauses>();
 }
 
 }  // namespace raft::sim

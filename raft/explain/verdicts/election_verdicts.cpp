@@ -2,9 +2,7 @@
 
 #include "raft/explain/verdicts/verdicts.h"
 
-namespace raft::sim {
-
-namespace election_verdicts {
+namespace raft::explain::election_verdicts {
 
 using enum Tone;
 using enum EventImportance;
@@ -253,19 +251,21 @@ constexpr VerdictSpec<CountVerdict> kCountVerdicts[] = {
 };
 // clang-format on
 
-}  // namespace election_verdicts
+}  // namespace raft::explain::election_verdicts
 
-VerdictTable<RoleReason> TableOf(EnumTag<RoleReason>) {
-    return CompleteTable<election_verdicts::kRoleReasons>();
+namespace raft::sim {
+
+explain::VerdictTable<RoleReason> TableOf(EnumTag<RoleReason>) {
+    return CompleteTable<explain::election_verdicts::kRoleReasons>();
 }
-VerdictTable<TimerReason> TableOf(EnumTag<TimerReason>) {
-    return CompleteTable<election_verdicts::kTimerReasons>();
+explain::VerdictTable<TimerReason> TableOf(EnumTag<TimerReason>) {
+    return CompleteTable<explain::election_verdicts::kTimerReasons>();
 }
-VerdictTable<VoteVerdict> TableOf(EnumTag<VoteVerdict>) {
-    return CompleteTable<election_verdicts::kVoteVerdicts>();
+explain::VerdictTable<VoteVerdict> TableOf(EnumTag<VoteVerdict>) {
+    return CompleteTable<explain::election_verdicts::kVoteVerdicts>();
 }
-VerdictTable<CountVerdict> TableOf(EnumTag<CountVerdict>) {
-    return CompleteTable<election_verdicts::kCountVerdicts>();
+explain::VerdictTable<CountVerdict> TableOf(EnumTag<CountVerdict>) {
+    return CompleteTable<explain::election_verdicts::kCountVerdicts>();
 }
 
 }  // namespace raft::sim

@@ -2,9 +2,7 @@
 
 #include "raft/explain/verdicts/verdicts.h"
 
-namespace raft::sim {
-
-namespace member_and_read_verdicts {
+namespace raft::explain::member_and_read_verdicts {
 
 using enum Tone;
 using enum EventImportance;
@@ -281,28 +279,30 @@ constexpr VerdictSpec<LeaseReason> kLeaseReasons[] = {
 };
 // clang-format on
 
-}  // namespace member_and_read_verdicts
+}  // namespace raft::explain::member_and_read_verdicts
 
-PhraseTable<ChangeKind> TableOf(EnumTag<ChangeKind>) {
-    return CompleteTable<member_and_read_verdicts::kChangeKinds>();
+namespace raft::sim {
+
+explain::PhraseTable<ChangeKind> TableOf(EnumTag<ChangeKind>) {
+    return CompleteTable<explain::member_and_read_verdicts::kChangeKinds>();
 }
-VerdictTable<ChangeVerdict> TableOf(EnumTag<ChangeVerdict>) {
-    return CompleteTable<member_and_read_verdicts::kChangeVerdicts>();
+explain::VerdictTable<ChangeVerdict> TableOf(EnumTag<ChangeVerdict>) {
+    return CompleteTable<explain::member_and_read_verdicts::kChangeVerdicts>();
 }
-VerdictTable<CatchUpReason> TableOf(EnumTag<CatchUpReason>) {
-    return CompleteTable<member_and_read_verdicts::kCatchUpReasons>();
+explain::VerdictTable<CatchUpReason> TableOf(EnumTag<CatchUpReason>) {
+    return CompleteTable<explain::member_and_read_verdicts::kCatchUpReasons>();
 }
-VerdictTable<ConfigurationReason> TableOf(EnumTag<ConfigurationReason>) {
-    return CompleteTable<member_and_read_verdicts::kConfigurationReasons>();
+explain::VerdictTable<ConfigurationReason> TableOf(EnumTag<ConfigurationReason>) {
+    return CompleteTable<explain::member_and_read_verdicts::kConfigurationReasons>();
 }
-VerdictTable<TransferReason> TableOf(EnumTag<TransferReason>) {
-    return CompleteTable<member_and_read_verdicts::kTransferReasons>();
+explain::VerdictTable<TransferReason> TableOf(EnumTag<TransferReason>) {
+    return CompleteTable<explain::member_and_read_verdicts::kTransferReasons>();
 }
-VerdictTable<ReadReason> TableOf(EnumTag<ReadReason>) {
-    return CompleteTable<member_and_read_verdicts::kReadReasons>();
+explain::VerdictTable<ReadReason> TableOf(EnumTag<ReadReason>) {
+    return CompleteTable<explain::member_and_read_verdicts::kReadReasons>();
 }
-VerdictTable<LeaseReason> TableOf(EnumTag<LeaseReason>) {
-    return CompleteTable<member_and_read_verdicts::kLeaseReasons>();
+explain::VerdictTable<LeaseReason> TableOf(EnumTag<LeaseReason>) {
+    return CompleteTable<explain::member_and_read_verdicts::kLeaseReasons>();
 }
 
 }  // namespace raft::sim

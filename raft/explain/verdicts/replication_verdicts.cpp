@@ -2,9 +2,7 @@
 
 #include "raft/explain/verdicts/verdicts.h"
 
-namespace raft::sim {
-
-namespace replication_verdicts {
+namespace raft::explain::replication_verdicts {
 
 using enum Tone;
 using enum EventImportance;
@@ -398,28 +396,30 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
 };
 // clang-format on
 
-}  // namespace replication_verdicts
+}  // namespace raft::explain::replication_verdicts
 
-VerdictTable<AppendVerdict> TableOf(EnumTag<AppendVerdict>) {
-    return CompleteTable<replication_verdicts::kAppendVerdicts>();
+namespace raft::sim {
+
+explain::VerdictTable<AppendVerdict> TableOf(EnumTag<AppendVerdict>) {
+    return CompleteTable<explain::replication_verdicts::kAppendVerdicts>();
 }
-VerdictTable<LogReason> TableOf(EnumTag<LogReason>) {
-    return CompleteTable<replication_verdicts::kLogReasons>();
+explain::VerdictTable<LogReason> TableOf(EnumTag<LogReason>) {
+    return CompleteTable<explain::replication_verdicts::kLogReasons>();
 }
-VerdictTable<IgnoreReason> TableOf(EnumTag<IgnoreReason>) {
-    return CompleteTable<replication_verdicts::kIgnoreReasons>();
+explain::VerdictTable<IgnoreReason> TableOf(EnumTag<IgnoreReason>) {
+    return CompleteTable<explain::replication_verdicts::kIgnoreReasons>();
 }
-VerdictTable<ProgressReason> TableOf(EnumTag<ProgressReason>) {
-    return CompleteTable<replication_verdicts::kProgressReasons>();
+explain::VerdictTable<ProgressReason> TableOf(EnumTag<ProgressReason>) {
+    return CompleteTable<explain::replication_verdicts::kProgressReasons>();
 }
-VerdictTable<CommitReason> TableOf(EnumTag<CommitReason>) {
-    return CompleteTable<replication_verdicts::kCommitReasons>();
+explain::VerdictTable<CommitReason> TableOf(EnumTag<CommitReason>) {
+    return CompleteTable<explain::replication_verdicts::kCommitReasons>();
 }
-VerdictTable<HoldBackReason> TableOf(EnumTag<HoldBackReason>) {
-    return CompleteTable<replication_verdicts::kHoldBackReasons>();
+explain::VerdictTable<HoldBackReason> TableOf(EnumTag<HoldBackReason>) {
+    return CompleteTable<explain::replication_verdicts::kHoldBackReasons>();
 }
-VerdictTable<SnapshotVerdict> TableOf(EnumTag<SnapshotVerdict>) {
-    return CompleteTable<replication_verdicts::kSnapshotVerdicts>();
+explain::VerdictTable<SnapshotVerdict> TableOf(EnumTag<SnapshotVerdict>) {
+    return CompleteTable<explain::replication_verdicts::kSnapshotVerdicts>();
 }
 
 }  // namespace raft::sim

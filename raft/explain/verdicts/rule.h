@@ -4,7 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace raft::sim {
+#include "raft/explain/sim_names.h"
+
+namespace raft::explain {
 
 // One line of a handler. The rules of a handler are consecutive, in the order of display.
 // clang-format off
@@ -37,4 +39,4 @@ enum class RuleOutcome : std::uint8_t {
     kNoEffect,  // The rule was reached and had nothing to do.
 };
 
-}  // namespace raft::sim
+}  // namespace raft::explain

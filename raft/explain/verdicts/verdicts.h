@@ -14,7 +14,7 @@
 #include "raft/explain/verdicts/rule.h"
 #include "raft/sim/types/enum_names.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 // How a description is styled: neutral, good news, noteworthy, or a fault.
 enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
@@ -84,37 +84,6 @@ struct PhraseSpec {
 template <class Enum>
 using PhraseTable = std::span<const PhraseSpec<Enum>>;
 
-[[nodiscard]] VerdictTable<RoleReason> TableOf(EnumTag<RoleReason>);
-[[nodiscard]] VerdictTable<TimerReason> TableOf(EnumTag<TimerReason>);
-[[nodiscard]] VerdictTable<VoteVerdict> TableOf(EnumTag<VoteVerdict>);
-[[nodiscard]] VerdictTable<CountVerdict> TableOf(EnumTag<CountVerdict>);
-
-[[nodiscard]] VerdictTable<AppendVerdict> TableOf(EnumTag<AppendVerdict>);
-[[nodiscard]] VerdictTable<LogReason> TableOf(EnumTag<LogReason>);
-[[nodiscard]] VerdictTable<IgnoreReason> TableOf(EnumTag<IgnoreReason>);
-[[nodiscard]] VerdictTable<ProgressReason> TableOf(EnumTag<ProgressReason>);
-[[nodiscard]] VerdictTable<CommitReason> TableOf(EnumTag<CommitReason>);
-[[nodiscard]] VerdictTable<HoldBackReason> TableOf(EnumTag<HoldBackReason>);
-[[nodiscard]] VerdictTable<SnapshotVerdict> TableOf(EnumTag<SnapshotVerdict>);
-
-[[nodiscard]] PhraseTable<ChangeKind> TableOf(EnumTag<ChangeKind>);
-[[nodiscard]] VerdictTable<ChangeVerdict> TableOf(EnumTag<ChangeVerdict>);
-[[nodiscard]] VerdictTable<CatchUpReason> TableOf(EnumTag<CatchUpReason>);
-[[nodiscard]] VerdictTable<ConfigurationReason> TableOf(EnumTag<ConfigurationReason>);
-[[nodiscard]] VerdictTable<TransferReason> TableOf(EnumTag<TransferReason>);
-[[nodiscard]] VerdictTable<ReadReason> TableOf(EnumTag<ReadReason>);
-[[nodiscard]] VerdictTable<LeaseReason> TableOf(EnumTag<LeaseReason>);
-
-[[nodiscard]] VerdictTable<RequestStep> TableOf(EnumTag<RequestStep>);
-[[nodiscard]] VerdictTable<RequestStatus> TableOf(EnumTag<RequestStatus>);
-[[nodiscard]] VerdictTable<MessageFate> TableOf(EnumTag<MessageFate>);
-[[nodiscard]] PhraseTable<LossReason> TableOf(EnumTag<LossReason>);
-[[nodiscard]] VerdictTable<Timer> TableOf(EnumTag<Timer>);
-[[nodiscard]] VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>);
-[[nodiscard]] VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>);
-[[nodiscard]] VerdictTable<Stall> TableOf(EnumTag<Stall>);
-[[nodiscard]] PhraseTable<StallCause> TableOf(EnumTag<StallCause>);
-
 // Returns the row of `verdict`, which must be an enumerator.
 template <HasTable Verdict>
 [[nodiscard]] const auto& SpecOf(Verdict verdict) {
@@ -122,5 +91,41 @@ template <HasTable Verdict>
     RAFT_CHECK(static_cast<std::size_t>(verdict) < rows.size());
     return rows[static_cast<std::size_t>(verdict)];
 }
+
+}  // namespace raft::explain
+
+// The tables extend the overloads of raft/sim/types/enum_names.h, so that `NameOf` finds them.
+namespace raft::sim {
+
+[[nodiscard]] explain::VerdictTable<RoleReason> TableOf(EnumTag<RoleReason>);
+[[nodiscard]] explain::VerdictTable<TimerReason> TableOf(EnumTag<TimerReason>);
+[[nodiscard]] explain::VerdictTable<VoteVerdict> TableOf(EnumTag<VoteVerdict>);
+[[nodiscard]] explain::VerdictTable<CountVerdict> TableOf(EnumTag<CountVerdict>);
+
+[[nodiscard]] explain::VerdictTable<AppendVerdict> TableOf(EnumTag<AppendVerdict>);
+[[nodiscard]] explain::VerdictTable<LogReason> TableOf(EnumTag<LogReason>);
+[[nodiscard]] explain::VerdictTable<IgnoreReason> TableOf(EnumTag<IgnoreReason>);
+[[nodiscard]] explain::VerdictTable<ProgressReason> TableOf(EnumTag<ProgressReason>);
+[[nodiscard]] explain::VerdictTable<CommitReason> TableOf(EnumTag<CommitReason>);
+[[nodiscard]] explain::VerdictTable<HoldBackReason> TableOf(EnumTag<HoldBackReason>);
+[[nodiscard]] explain::VerdictTable<SnapshotVerdict> TableOf(EnumTag<SnapshotVerdict>);
+
+[[nodiscard]] explain::PhraseTable<ChangeKind> TableOf(EnumTag<ChangeKind>);
+[[nodiscard]] explain::VerdictTable<ChangeVerdict> TableOf(EnumTag<ChangeVerdict>);
+[[nodiscard]] explain::VerdictTable<CatchUpReason> TableOf(EnumTag<CatchUpReason>);
+[[nodiscard]] explain::VerdictTable<ConfigurationReason> TableOf(EnumTag<ConfigurationReason>);
+[[nodiscard]] explain::VerdictTable<TransferReason> TableOf(EnumTag<TransferReason>);
+[[nodiscard]] explain::VerdictTable<ReadReason> TableOf(EnumTag<ReadReason>);
+[[nodiscard]] explain::VerdictTable<LeaseReason> TableOf(EnumTag<LeaseReason>);
+
+[[nodiscard]] explain::VerdictTable<RequestStep> TableOf(EnumTag<RequestStep>);
+[[nodiscard]] explain::VerdictTable<RequestStatus> TableOf(EnumTag<RequestStatus>);
+[[nodiscard]] explain::VerdictTable<MessageFate> TableOf(EnumTag<MessageFate>);
+[[nodiscard]] explain::PhraseTable<LossReason> TableOf(EnumTag<LossReason>);
+[[nodiscard]] explain::VerdictTable<Timer> TableOf(EnumTag<Timer>);
+[[nodiscard]] explain::VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>);
+[[nodiscard]] explain::VerdictTable<DiskReason> TableOf(EnumTag<DiskReason>);
+[[nodiscard]] explain::VerdictTable<Stall> TableOf(EnumTag<Stall>);
+[[nodiscard]] explain::PhraseTable<StallCause> TableOf(EnumTag<StallCause>);
 
 }  // namespace raft::sim

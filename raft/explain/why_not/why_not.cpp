@@ -9,7 +9,7 @@
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 namespace why_not {
 namespace {
@@ -162,7 +162,7 @@ void CheckNeededServers(Analysis& why, const Goal& goal) {
 // Whether an obstacle already states the rule that `bug` changes.
 bool IsRuleNamed(const Analysis& why, Bug bug) {
     const LocalizedText text =
-        FormatText(_("The changed rule: {what}"), {{"what", SpecOf(bug).description}});
+        FormatText(_("The changed rule: {what}"), {{"what", sim::SpecOf(bug).description}});
     return std::ranges::any_of(why.preconditions, [&](const Precondition& precondition) {
         return std::ranges::count(precondition.obstacles, text, &Obstacle::text) > 0;
     });
@@ -183,7 +183,8 @@ void CheckSettings(Analysis& why, const Goal& goal) {
     }
     for (const Bug bug : why.options.node.bugs.List()) {
         const auto server = why.options.OnlyServerWith(bug);
-        if (!SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server))) continue;
+        if (!sim::SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server)))
+            continue;
         if (!server && IsRuleNamed(why, bug)) continue;
         if (NeedsOnlyTimeOrResume(why.cluster, goal)) break;
         why.AddObstacle({kSetting},
@@ -329,4 +330,4 @@ std::string AppendCitation(const std::string& rule, const RuleCitation& source, 
         .In(language);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -16,8 +16,10 @@
 #include "raft/sim/monitors/goal.h"
 
 namespace raft::sim {
-
 class History;
+}  // namespace raft::sim
+
+namespace raft::explain {
 
 // One reason why a precondition is not met.
 struct Obstacle {
@@ -96,4 +98,4 @@ struct WhyNotResult {
 inline constexpr MsgId kGoalReachedText =
     _("Nothing is missing now, so this question does not apply.");
 
-}  // namespace raft::sim
+}  // namespace raft::explain

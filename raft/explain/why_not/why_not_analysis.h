@@ -14,7 +14,7 @@
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 using enum Obstacle::Kind;
 
@@ -169,4 +169,4 @@ void ExplainClientReply(Analysis& why, ClientId client);
 // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
 void AnalyzeImportedTrace(Analysis& why, const Goal& goal);
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

@@ -2,7 +2,7 @@
 
 #include "raft/explain/why_not/why_not_analysis.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 namespace {
 
@@ -236,4 +236,4 @@ void ExplainClientReply(Analysis& why, ClientId client) {
         {{"command", request->Name()}, Time("time", why.cluster.now() - request->created_at)});
 }
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

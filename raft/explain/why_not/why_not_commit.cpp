@@ -3,7 +3,7 @@
 #include "raft/explain/why_not/why_not_analysis.h"
 #include "raft/protocol/commit.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 namespace {
 
@@ -423,4 +423,4 @@ void ExplainMembership(Analysis& why, NodeId id) {
     why.DropIfMet();
 }
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

@@ -7,7 +7,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/enum_names.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 namespace {
 
@@ -150,7 +150,7 @@ void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs
     for (const Bug bug : bugs) {
         if (!why.NodeOf(id).options().bugs.Has(bug)) continue;
         why.AddObstacle({kSetting, id}, _("The changed rule: {what}"),
-                        {{"what", SpecOf(bug).description}});
+                        {{"what", sim::SpecOf(bug).description}});
         // A rule that several servers have is named once, after the last of them.
         const Obstacle rule = why.obstacles().back();
         std::erase_if(why.obstacles(), [&](const Obstacle& one) {
@@ -285,4 +285,4 @@ void RequireOwnDisk(Analysis& why, NodeId leader, const RuleCitation& source) {
     CheckDisk(why, leader);
 }
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

@@ -6,7 +6,7 @@
 #include "raft/explain/events/translator.h"
 #include "raft/explain/why_not/why_not_analysis.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 namespace {
 
@@ -801,4 +801,4 @@ void ExplainDisruption(Analysis& why) {
     if (!followers_suffice) CheckChangedRules(why, leader, {Bug::kCheckQuorumWithoutSelf});
 }
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

@@ -2,7 +2,7 @@
 
 #include "raft/explain/why_not/why_not_analysis.h"
 
-namespace raft::sim::why_not {
+namespace raft::explain::why_not {
 
 namespace {
 
@@ -94,4 +94,4 @@ void AnalyzeImportedTrace(Analysis& why, const Goal& goal) {
                     {});
 }
 
-}  // namespace raft::sim::why_not
+}  // namespace raft::explain::why_not

@@ -48,7 +48,7 @@ LocalizedText NameOfRaft(const Features& features) {
     const std::vector<LocalizedText> names = features.ExtensionsBeyond({});
     if (names.empty()) return _("Raft as in Figure 2");
     return FormatText(_("Raft as in Figure 2, with {extensions}"),
-                      {{"extensions", sim::JoinWithAnd(names)}});
+                      {{"extensions", explain::JoinWithAnd(names)}});
 }
 
 // Explains why two changed quorums are safe together; empty if they are not.
@@ -147,7 +147,7 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
     answer.headline = FormatText(
         needs.empty() ? _("{verdict}: {outcome}") : _("{verdict} with {extensions}: {outcome}"),
         {{"verdict", verdict},
-         {"extensions", needs.empty() ? LocalizedText() : sim::JoinWithAnd(needs)},
+         {"extensions", needs.empty() ? LocalizedText() : explain::JoinWithAnd(needs)},
          {"outcome", OutcomeOf(*run)}});
     std::vector<LocalizedText> properties;
     for (const Violation& violation : run->final_cluster.violations()) {
@@ -158,7 +158,7 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
     answer.scope = sim::JoinSentences(
         properties.empty() ? FormatText(_("This run of {n} servers stalls."), {size})
                            : FormatText(_("This run of {n} servers violates {properties}."),
-                                        {size, {"properties", sim::JoinWithAnd(properties)}}),
+                                        {size, {"properties", explain::JoinWithAnd(properties)}}),
         DescribeOtherRules(all));
     return answer;
 }
@@ -186,8 +186,8 @@ RuleVerdict VerdictOfReason(Bug bug) {
 }
 
 LocalizedText DescribeAssumptions(const BugSet& bugs) {
-    const auto keeps = [&](sim::Rule rule) {
-        return std::ranges::none_of(sim::RuleEdits(), [&](const sim::RuleEdit& edit) {
+    const auto keeps = [&](explain::Rule rule) {
+        return std::ranges::none_of(explain::RuleEdits(), [&](const explain::RuleEdit& edit) {
             return edit.rule == rule && bugs.Has(edit.bug);
         });
     };
@@ -195,13 +195,13 @@ LocalizedText DescribeAssumptions(const BugSet& bugs) {
     std::vector<LocalizedText> facts;
     if (!own.Has(Feature::kMembershipChanges)) facts.emplace_back(_("fixed membership"));
     if (!own.Has(Feature::kNoop)) facts.emplace_back(_("no no-op entries"));
-    if (keeps(sim::Rule::kRandomTimeout)) facts.emplace_back(_("random timeouts"));
+    if (keeps(explain::Rule::kRandomTimeout)) facts.emplace_back(_("random timeouts"));
     facts.emplace_back(own.Has(Feature::kLeases) ? _("bounded clock drift")
                                                  : _("equal clock rates"));
     LocalizedText text =
         FormatText(_("Otherwise assume {raft}: {facts}."),
-                   {{"raft", NameOfRaft(own)}, {"facts", sim::JoinWithAnd(facts)}});
-    if (keeps(sim::Rule::kIgnoreStaleReply))
+                   {{"raft", NameOfRaft(own)}, {"facts", explain::JoinWithAnd(facts)}});
+    if (keeps(explain::Rule::kIgnoreStaleReply))
         text = sim::JoinSentences(text, _("Replies from earlier terms are ignored."));
     // Otherwise nextIndex could fall into the snapshot, although the follower has those entries.
     if (own.Has(Feature::kSnapshots))
@@ -285,8 +285,8 @@ LocalizedText RuleSearch::Coverage() const {
                                : _("{subject} violated no safety property in {runs} random runs, "
                                    "and did not stall in the {n} that were checked for a stall.");
         return FormatText(text, {{"subject", subject},
-                                 {"runs", sim::GroupDigits(search.walk_count())},
-                                 {"n", sim::GroupDigits(search.recovery_count())}});
+                                 {"runs", explain::GroupDigits(search.walk_count())},
+                                 {"n", explain::GroupDigits(search.recovery_count())}});
     };
     LocalizedText text =
         describe(first_, answers.size() > 1 ? _("Without further extensions, these rules")
@@ -302,7 +302,7 @@ LocalizedText RuleSearch::Coverage() const {
         first_.unchecked_walk_count() + (second_ ? second_->unchecked_walk_count() : 0);
     if (unchecked_count == 0) return text;
     return sim::JoinSentences(text, FormatText(_("In {n} runs, a check gave up."),
-                                               {{"n", sim::GroupDigits(unchecked_count)}}));
+                                               {{"n", explain::GroupDigits(unchecked_count)}}));
 }
 
 }  // namespace raft::verify

@@ -392,7 +392,7 @@ bool Walk::Take(WalkStep step) {
     return true;
 }
 
-std::optional<Anomaly> Walk::FindAnomalyAt(NodeId server, const sim::NamedEntry& applied) {
+std::optional<Anomaly> Walk::FindAnomalyAt(NodeId server, const explain::NamedEntry& applied) {
     const Index index = applied.id.index;
     const auto& [first_server, first_entry] =
         applied_entries_.try_emplace(index, server, applied.content).first->second;

@@ -185,7 +185,7 @@ class Walk {
     [[nodiscard]] bool ContradictsCommit(const Message& message) const;
     [[nodiscard]] std::optional<Anomaly> FindAnomaly();
     [[nodiscard]] std::optional<Anomaly> FindAnomalyAt(NodeId server,
-                                                       const sim::NamedEntry& applied);
+                                                       const explain::NamedEntry& applied);
 
     sim::Cluster cluster_;
     Features features_;

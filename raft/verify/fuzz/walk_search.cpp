@@ -63,7 +63,7 @@ LocalizedText DescribeLastFaults(const sim::Cluster& before, bool follows_steps,
         return sim::JoinSentences(
             loss, FormatText(_("The only later fault was the deliberate crash of {servers}, which "
                                "had been removed but still campaigned."),
-                             {{"servers", sim::NamesOfServers(crashed)}}));
+                             {{"servers", explain::NamesOfServers(crashed)}}));
     }
     if (loses_messages) return _("The messages in flight were lost, which was the last fault.");
     return follows_steps ? _("There were no further faults.") : _("There were no faults.");
@@ -81,10 +81,11 @@ LocalizedText DescribeMissedConfigurations(const sim::Cluster& cluster) {
         if (!server.up() || !latest.IsVoter(server.id()) || own.joint() ||
             own.voters == latest.voters)
             continue;
-        text = sim::JoinSentences(text, FormatText(_("{server} lacked the latest configuration, "
-                                                     "and still used another (voters: {voters})."),
-                                                   {{"server", PrintServer(server.id())},
-                                                    {"voters", sim::ListOfServers(own.voters)}}));
+        text =
+            sim::JoinSentences(text, FormatText(_("{server} lacked the latest configuration, "
+                                                  "and still used another (voters: {voters})."),
+                                                {{"server", PrintServer(server.id())},
+                                                 {"voters", explain::ListOfServers(own.voters)}}));
     }
     return text;
 }
@@ -210,11 +211,12 @@ std::vector<sim::Cluster> ClustersOfOutline(const Counterexample& run) {
 
 Features FeaturesOfRules(const BugSet& bugs) {
     using enum Feature;
-    using sim::Rule;
+    using explain::Rule;
     Features features;
     for (const Bug bug : bugs.List()) {
-        const Rule rule = std::ranges::find(sim::RuleEdits(), bug, &sim::RuleEdit::bug)->rule;
-        const std::string_view handler = HandlerOf(rule).id;
+        const Rule rule =
+            std::ranges::find(explain::RuleEdits(), bug, &explain::RuleEdit::bug)->rule;
+        const std::string_view handler = explain::HandlerOf(rule).id;
         const auto add_if = [&](Feature feature, bool belongs) {
             if (belongs) features.Set(feature, true);
         };

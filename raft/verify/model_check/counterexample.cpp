@@ -71,7 +71,7 @@ int RankInStep(const sim::Event& event) {
     if (const auto* term = sim::NodeEventAs<TermChanged>(event); term != nullptr && !term->sender)
         return 0;
     if (sim::NodeEventAs<LeaderChanged>(event) != nullptr) return 0;
-    return sim::ImportanceOf(event) == sim::EventImportance::kDetail ? 0 : 2;
+    return explain::ImportanceOf(event) == explain::EventImportance::kDetail ? 0 : 2;
 }
 
 // Describes the part of a move that no event reports; empty if there is none.
@@ -221,8 +221,8 @@ class SideBySide {
             AddNote(FormatText(_("The cluster had {n} servers."), {{"n", count}}));
         for (const sim::Command& command : prepared.prepare_commands) {
             if (command.type().is_setting &&
-                sim::DescribeAction(command).as_milestone != sim::AsMilestone::kOmitted)
-                AddNote(sim::DescribeAction(command).text);
+                explain::DescribeAction(command).as_milestone != explain::AsMilestone::kOmitted)
+                AddNote(explain::DescribeAction(command).text);
         }
     }
 
@@ -248,9 +248,10 @@ class SideBySide {
                 done != nullptr && done->command.Is<sim::Crash>() && step.crash_event == 0)
                 step.crash_event = event.id;
             const int rank = staged.is_long ? 0 : RankInStep(event);
-            if (rank >= min_rank) step.descriptions.push_back(sim::DescribeInAllLanguages(event));
+            if (rank >= min_rank)
+                step.descriptions.push_back(explain::DescribeInAllLanguages(event));
             if (rank > std::exchange(best_rank, std::max(best_rank, rank)))
-                step.main_description = sim::DescribeInAllLanguages(event);
+                step.main_description = explain::DescribeInAllLanguages(event);
         }
         if (!staged.preface.empty()) step.main_description = staged.preface;
         counterexample_.steps.push_back(std::move(step));
@@ -264,7 +265,7 @@ class SideBySide {
             const Violation& violation = violations[i];
             counterexample_.violates_safety = true;
             counterexample_.violation_descriptions.push_back(
-                sim::DescribeViolation(violation.property, violation.detail));
+                explain::DescribeViolation(violation.property, violation.detail));
             Commands& expects = counterexample_.expect_commands;
             const sim::Command expect = ExpectViolation(raft::NameOf(violation.property));
             if (std::ranges::count(expects, expect) == 0) expects.push_back(expect);
@@ -287,8 +288,8 @@ class SideBySide {
     }
 
   private:
-    [[nodiscard]] std::vector<sim::SummaryStep> Outline() {
-        sim::FactLog log(/*keeps_minor_facts=*/true);
+    [[nodiscard]] std::vector<explain::SummaryStep> Outline() {
+        explain::FactLog log(/*keeps_minor_facts=*/true);
         bool has_told_anomaly = failure_.anomaly.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {
@@ -302,20 +303,21 @@ class SideBySide {
                 log.Add(event);
             }
         }
-        sim::OutlineOptions options = outline_options_;
+        explain::OutlineOptions options = outline_options_;
         if (!has_told_anomaly) {
             options.notes.push_back(
-                {.body = sim::facts::Noted{sim::facts::Noted::Kind::kAnomaly,
+                {.body =
+                     explain::facts::Noted{explain::facts::Noted::Kind::kAnomaly,
                                            FormatText(_("{what}."), {{"what", failure_.anomaly}})},
                  .event = states_.back().last_event(),
                  .at = states_.back().now()});
         }
-        return sim::OutlineOf(log, options);
+        return explain::OutlineOf(log, options);
     }
 
     // The note precedes the events of the next step.
     void AddNote(const LocalizedText& text) {
-        outline_options_.notes.push_back({.body = sim::facts::Noted{.text = text},
+        outline_options_.notes.push_back({.body = explain::facts::Noted{.text = text},
                                           .event = states_.back().last_event() + 1,
                                           .at = states_.back().now()});
     }
@@ -380,8 +382,8 @@ class SideBySide {
         const Difference found = DifferenceOf(buggy, correct, include_disks);
         LocalizedText buggy_text;
         LocalizedText correct_text;
-        if (found.buggy) buggy_text = sim::DescribeInAllLanguages(*found.buggy);
-        if (found.correct) correct_text = sim::DescribeInAllLanguages(*found.correct);
+        if (found.buggy) buggy_text = explain::DescribeInAllLanguages(*found.buggy);
+        if (found.correct) correct_text = explain::DescribeInAllLanguages(*found.correct);
         // A long step may wait for a violation, which says nothing about where the clusters
         // diverge.
         if (!status.ok() && !is_long_[i])
@@ -399,10 +401,10 @@ class SideBySide {
         return found;
     }
 
-    [[nodiscard]] sim::RuleMark MarkOf(Bug bug, std::size_t i, const Difference& found) const {
+    [[nodiscard]] explain::RuleMark MarkOf(Bug bug, std::size_t i, const Difference& found) const {
         const sim::Event* const event = found.buggy ? found.buggy : found.correct;
-        sim::RuleMark mark{bug, states_[i].last_event() + 1, states_[i + 1].last_event(),
-                           event ? event->at : states_[i + 1].now()};
+        explain::RuleMark mark{bug, states_[i].last_event() + 1, states_[i + 1].last_event(),
+                               event ? event->at : states_[i + 1].now()};
         // A long step has many inputs.
         const std::vector<sim::Event>& events = states_[i + 1].events();
         const auto first = std::ranges::lower_bound(events, mark.at, {}, &sim::Event::at);
@@ -420,14 +422,14 @@ class SideBySide {
         // The sentence of a message has its number, and that of a request its script line.
         if (!std::holds_alternative<sim::MessageEvent>(found.buggy->body) &&
             !std::holds_alternative<sim::RequestEvent>(found.buggy->body))
-            mark.text = sim::DescribeInAllLanguages(*found.buggy);
+            mark.text = explain::DescribeInAllLanguages(*found.buggy);
         return mark;
     }
 
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
     KnownFailure failure_;
-    sim::OutlineOptions outline_options_{};
+    explain::OutlineOptions outline_options_{};
     Counterexample counterexample_{};
 };
 
@@ -452,7 +454,7 @@ Commands Counterexample::AllCommands(Captions captions, std::string_view precedi
     const bool tells_outline = !violation_descriptions.empty();
     auto told = outline.begin();
     const auto tell_next = [&] {
-        const sim::SummaryStep& step = *told++;
+        const explain::SummaryStep& step = *told++;
         if (captions == Captions::kPerOutlineStep)
             say(sim::JoinSentences(step.text, step.correct_text));
         if (!is_for_playback) return;
@@ -526,7 +528,7 @@ std::string Counterexample::Text(Language language) const {
     if (violation_descriptions.empty()) return text;
     for (const LocalizedText& sentence : violation_descriptions)
         text += "\n" + sentence.In(language);
-    for (const sim::SummaryStep& step : outline) {
+    for (const explain::SummaryStep& step : outline) {
         if (!step.correct_text.empty()) text += "\n" + step.correct_text.In(language);
     }
     return text + "\n";

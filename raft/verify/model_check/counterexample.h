@@ -46,7 +46,7 @@ struct Counterexample {
     std::vector<Step> steps{};
     // The short form of the run, with a mark for each changed rule that it needs. It ends with the
     // violation if `violates_safety`.
-    std::vector<sim::SummaryStep> outline{};
+    std::vector<explain::SummaryStep> outline{};
     bool violates_safety = false;
     std::vector<LocalizedText> violation_descriptions{};  // Descriptions of the violations, if any.
     Commands expect_commands{};                           // These assert the violations.

@@ -216,7 +216,7 @@ void ModelCheckJob::RunSlice(std::int64_t /*events*/) {
 LocalizedText ModelCheckJob::Headline() const {
     if (answer_ != Answer::kSearching) return headline_;
     return FormatText(_("Searching: {states} states, nothing found up to step {steps}…"),
-                      {{"states", sim::GroupDigits(state_count_)}, {"steps", depth_}});
+                      {{"states", explain::GroupDigits(state_count_)}, {"steps", depth_}});
 }
 
 std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
@@ -227,7 +227,7 @@ std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
             setup_text.empty() ? _("From the current state, with all links healed and any "
                                    "server able to restart. States: {states}.")
                                : _("From a new cluster: {lines}. States: {states}."),
-            {{"lines", LocalizedText(setup_text)}, {"states", sim::GroupDigits(state_count_)}})
+            {{"lines", LocalizedText(setup_text)}, {"states", explain::GroupDigits(state_count_)}})
             .In(language),
         FormatText(_("Bounds: {bounds}. Any message may be delayed or lost."),
                    {{"bounds", LocalizedText(BoundsText(query_.bounds, language))}})

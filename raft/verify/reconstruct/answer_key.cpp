@@ -25,15 +25,15 @@ LocalizedText DescribeCandidacy(const Candidacy& candidacy, const std::vector<No
                                 EntryId last) {
     const LocalizedText servers = FormatText(
         last.index == 0 ? _("{servers} (empty log)") : _("{servers} (term {term}, index {index})"),
-        {{"servers", sim::NamesOfServers(equals)}, {"term", last.term}, {"index", last.index}});
+        {{"servers", explain::NamesOfServers(equals)}, {"term", last.term}, {"index", last.index}});
     return FormatText(
         candidacy.refusers.empty() ? _("{servers} can win: no server would refuse.")
         : candidacy.wins()
             ? _("{servers} can win: {voters} would vote yes, and {refusers} would refuse.")
             : _("{servers} cannot win: only {voters} would vote yes, and {refusers} would refuse."),
         {{"servers", servers},
-         {"voters", sim::NamesOfServers(candidacy.voters)},
-         {"refusers", sim::NamesOfServers(candidacy.refusers)}});
+         {"voters", explain::NamesOfServers(candidacy.voters)},
+         {"refusers", explain::NamesOfServers(candidacy.refusers)}});
 }
 
 // ---- Entries ----
@@ -114,8 +114,8 @@ LocalizedText WhySafe(KeyTable table, const SafePrefix& prefix) {
                 "without it ({others}). So only a server that has it can win. A leader never "
                 "overwrites an entry that is in its own log, so the same argument holds for every "
                 "later election.");
-    LocalizedText reason = FormatText(sentences, {{"guards", sim::NamesOfServers(guards)},
-                                                  {"others", sim::NamesOfServers(others)},
+    LocalizedText reason = FormatText(sentences, {{"guards", explain::NamesOfServers(guards)},
+                                                  {"others", explain::NamesOfServers(others)},
                                                   {"index", prefix.length},
                                                   {"next", prefix.length + 1},
                                                   {"term", floor.term}});
@@ -129,7 +129,7 @@ LocalizedText WhySafe(KeyTable table, const SafePrefix& prefix) {
         reason = sim::JoinSentences(
             reason, FormatText(sentence, {{"server", PrintServer(given.server)},
                                           {"term", given.term},
-                                          {"guards", sim::NamesOfServers(guards)}}));
+                                          {"guards", explain::NamesOfServers(guards)}}));
     }
     return reason;
 }
@@ -153,7 +153,7 @@ LocalizedText WhyOpen(KeyTable table, const std::vector<EntryId>& open) {
                          "Voters compare last terms first, and {rivals} can campaign with a "
                          "last term above {term} and without entry {index}."),
                        {{"entries", ListOfEntries(entries)},
-                        {"rivals", sim::NamesOfServers(RivalsOf(table, entries.front()))},
+                        {"rivals", explain::NamesOfServers(RivalsOf(table, entries.front()))},
                         {"term", term},
                         {"index", entries.front().index}}));
     }
@@ -171,7 +171,7 @@ LocalizedText WhyDoomed(KeyTable table, const SafePrefix& prefix,
           "A log with a doomed entry is less up-to-date than that, so no majority elects or "
           "follows its server."),
         {{"entries", ListOfEntries(doomed)},
-         {"guards", sim::NamesOfServers(guards)},
+         {"guards", explain::NamesOfServers(guards)},
          {"floor", ListOfEntries({prefix.floor})}});
 }
 
@@ -258,7 +258,7 @@ LocalizedText ListOfEntries(const std::vector<EntryId>& entries) {
                           : _("entries {first} to {last} (term {term})"),
             {{"first", entries[first].index}, {"last", entries[last].index}, {"term", term}}));
     }
-    return sim::JoinWithAnd(ranges);
+    return explain::JoinWithAnd(ranges);
 }
 
 ElectionKey AnswerElections(KeyTable table) {

@@ -158,7 +158,7 @@ std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>
     for (std::size_t i = 0; i < kRefusals.size(); ++i) {
         if (refusers.at(i).empty()) continue;
         refusals.push_back(
-            FormatText(kRefusals.at(i), {{"servers", sim::NamesOfServers(refusers.at(i))}}));
+            FormatText(kRefusals.at(i), {{"servers", explain::NamesOfServers(refusers.at(i))}}));
     }
     return sim::BrokenRule{
         kElectionRules,
@@ -170,7 +170,7 @@ std::optional<sim::BrokenRule> ShortOfVoters(const std::vector<sim::GivenServer>
               "history ends in this state."),
             {{"term", term},
              {"log", sim::DescribeLogEnd(base)},
-             {"refusals", sim::JoinWithAnd(refusals)},
+             {"refusals", explain::JoinWithAnd(refusals)},
              {"n", goal.size() - places.size()},
              {"needed", goal.size() / 2 + 1}}),
         places};
@@ -303,7 +303,7 @@ Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<s
 
 Reconstruction::Reconstruction(const sim::Cluster& cluster)
     : Reconstruction(cluster.Knows(sim::Knowledge::kInternals) && KeepsItsVoters(cluster)
-                         ? sim::StatesOf(cluster)
+                         ? verify::StatesOf(cluster)
                          : std::vector<sim::GivenServer>(),
                      sim::OwnNamesOf(cluster, Language::kEnglish), OriginOf(cluster)) {}
 
@@ -519,8 +519,8 @@ std::string Reconstruction::Report(Language language) const {
                 paragraph.story == &history_ ? history_.script() : "\n" + paragraph.story->commands;
         }
     }
-    return sim::Translator(language, false, &names_).Relabel(report) + (runs.empty() ? "" : "\n") +
-           runs;
+    return explain::Translator(language, false, &names_).Relabel(report) +
+           (runs.empty() ? "" : "\n") + runs;
 }
 
 }  // namespace raft::verify

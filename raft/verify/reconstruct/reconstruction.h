@@ -55,7 +55,7 @@ class Reconstruction : public Job {
     // unconstrained. The script calls the servers by their `names`, which may be empty.
     explicit Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names = {},
                             TableOrigin origin = TableOrigin::kEntered);
-    // Reconstructs `sim::StatesOf(cluster)`.
+    // Reconstructs `verify::StatesOf(cluster)`.
     explicit Reconstruction(const sim::Cluster& cluster);
     ~Reconstruction() override;
 

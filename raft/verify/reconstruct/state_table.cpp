@@ -15,7 +15,7 @@
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -32,7 +32,7 @@ Entry LabeledEntry(Term term, std::string_view label) {
 Entry ParseTableEntry(std::string_view word, std::uint32_t server_count, LocalizedText& error) {
     if (MeansHole(word)) return {};
     const std::size_t colon = word.find(':');
-    const auto term = ParseExactNumber<Term>(word.substr(0, colon));
+    const auto term = sim::ParseExactNumber<Term>(word.substr(0, colon));
     if (!term || *term == 0 || *term > kTableTermMax || colon == word.size() - 1) {
         error = FormatText(
             term == Term{0}
@@ -44,8 +44,8 @@ Entry ParseTableEntry(std::string_view word, std::uint32_t server_count, Localiz
     }
     if (colon == std::string_view::npos) return {*term};
     const std::string_view content = word.substr(colon + 1);
-    TokenReader reader(content, {.server_count = server_count});
-    Entry entry = ReadEntryAfterTerm(reader, *term);
+    sim::TokenReader reader(content, {.server_count = server_count});
+    Entry entry = sim::ReadEntryAfterTerm(reader, *term);
     if (!reader.failed() && reader.Offset() == content.size()) return entry;
     // Whatever is not a command of the key-value store is a label, such as x:=3.
     if (content.find_first_of("\"{") == std::string_view::npos) return LabeledEntry(*term, content);
@@ -65,7 +65,7 @@ void FillInCommands(const StateTable& table, ParsedTable& parsed) {
         const std::vector<std::string> words = SplitEntries(table.rows[row][TableColumn::kLog]);
         std::vector<Entry>& log = parsed.servers[row].log;
         for (std::size_t i = 0; i < log.size(); ++i) {
-            if (IsHole(log[i])) continue;
+            if (sim::IsHole(log[i])) continue;
             const EntryId id{log[i].term, i};
             if (words[i].find(':') == std::string::npos) {
                 term_only_entries.emplace_back(id, &log[i]);
@@ -93,9 +93,10 @@ void ReadTableNames(const StateTable& table, ParsedTable& parsed) {
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         std::string name(Trim(table.rows[row][TableColumn::kName]));
         if (name.empty()) {
-            if (row > 0) name = NextInSeries(parsed.names.back());
+            if (row > 0) name = sim::NextInSeries(parsed.names.back());
             if (name.empty()) name = PrintServer(parsed.servers[row].server);
-            while (is_taken(name)) name = NextInSeries(name).empty() ? "S1" : NextInSeries(name);
+            while (is_taken(name))
+                name = sim::NextInSeries(name).empty() ? "S1" : sim::NextInSeries(name);
         } else if (std::ranges::count(parsed.names, name) > 0) {
             parsed.errors.push_back(
                 {row, TableColumn::kName, std::nullopt,
@@ -110,7 +111,7 @@ std::optional<std::uint64_t> ReadTableNumber(std::string_view cell, std::uint64_
                                              std::uint64_t max, TableError error,
                                              std::vector<TableError>& errors) {
     cell = Trim(cell);
-    const auto number = ParseExactNumber<std::uint64_t>(cell);
+    const auto number = sim::ParseExactNumber<std::uint64_t>(cell);
     if (cell.empty() || (number && *number >= min && *number <= max)) return number;
     error.message = FormatText(!number         ? _("“{text}” is not a whole number.")
                                : *number < min ? _("{text} is too small; the minimum is {least}.")
@@ -203,13 +204,13 @@ std::vector<Entry> ParseLogCell(const StateTable& table, std::size_t row,
 ParsedTable ParseTable(const StateTable& table) {
     ParsedTable parsed;
     const Index first_log_index =
-        ReadTableNumber(table.first_index, 1, kFirstIndexMax, {}, parsed.errors).value_or(1);
+        ReadTableNumber(table.first_index, 1, sim::kFirstIndexMax, {}, parsed.errors).value_or(1);
     for (std::uint32_t number = 1; number <= table.rows.size(); ++number)
         parsed.servers.push_back({.server = NodeId{number}, .first_index = first_log_index});
     ReadTableNames(table, parsed);
     for (std::size_t row = 0; row < table.rows.size(); ++row) {
         const TableRow& cells = table.rows[row];
-        GivenServer& given = parsed.servers[row];
+        sim::GivenServer& given = parsed.servers[row];
         const auto number = [&](TableColumn column, std::uint64_t min, std::uint64_t max) {
             return ReadTableNumber(cells[column], min, max, {row, column}, parsed.errors);
         };
@@ -217,14 +218,14 @@ ParsedTable ParseTable(const StateTable& table) {
         given.log = ParseLogCell(table, row, parsed.errors);
         // Blanks at the end of a row are not holes.
         const auto is_error_in_row = [&](const TableError& error) { return error.row == row; };
-        while (!given.log.empty() && IsHole(given.log.back()) &&
+        while (!given.log.empty() && sim::IsHole(given.log.back()) &&
                std::ranges::none_of(parsed.errors, is_error_in_row))
             given.log.pop_back();
         const auto term = number(TableColumn::kTerm, 0, kTableTermMax);
         given.term = term.value_or(0);
         ReadTableVote(table, row, parsed);
         given.commit = number(TableColumn::kCommit, first_log_index - 1,
-                              given.last_index() + kCommitBeyondLogMax)
+                              given.last_index() + sim::kCommitBeyondLogMax)
                            .value_or(first_log_index - 1);
         const auto is_typed = [&](TableColumn column) { return !Trim(cells[column]).empty(); };
         // The role cannot be left blank, so "follower" counts only along with a term.
@@ -234,11 +235,11 @@ ParsedTable ParseTable(const StateTable& table) {
     }
     FillInCommands(table, parsed);
     parsed.entered = parsed.servers;
-    for (GivenServer& entered : parsed.entered) {
+    for (sim::GivenServer& entered : parsed.entered) {
         if (!entered.stated.commit) entered.commit = 0;
     }
-    parsed.servers = CompleteTable(std::move(parsed.servers));
-    if (parsed.errors.empty()) parsed.broken_rules = BrokenRules(parsed.servers);
+    parsed.servers = sim::CompleteTable(std::move(parsed.servers));
+    if (parsed.errors.empty()) parsed.broken_rules = sim::BrokenRules(parsed.servers);
     return parsed;
 }
 
@@ -250,16 +251,17 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, bool has_extensi
         script.append("# title-").append(Languages()[i]).append(": ");
         script.append(kTitle.In(static_cast<Language>(i))).append("\n");
     }
-    const auto add = [&](const Command& command) { script += Print(command) + "\n"; };
-    add(MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}});
+    const auto add = [&](const sim::Command& command) { script += sim::Print(command) + "\n"; };
+    add(sim::MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}});
     if (has_extensions) script += "set noop on\nset backoff fast\n";
-    for (const GivenServer& given : parsed.servers) {
+    for (const sim::GivenServer& given : parsed.servers) {
         const std::string& name = parsed.names[Number(given.server) - 1];
-        if (name != PrintServer(given.server)) add(NameServer{given.server, LocalizedText(name)});
+        if (name != PrintServer(given.server))
+            add(sim::NameServer{given.server, LocalizedText(name)});
     }
-    const auto has_entries = [](const GivenServer& given) { return !given.log.empty(); };
+    const auto has_entries = [](const sim::GivenServer& given) { return !given.log.empty(); };
     if (parsed.has_only_terms && std::ranges::any_of(parsed.servers, has_entries))
-        add(Hide{Hide::What::kCommands});
+        add(sim::Hide{sim::Hide::What::kCommands});
     return script;
 }
 
@@ -267,7 +269,7 @@ std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
     const bool has_extensions = optimized && parsed.broken_rules.empty();
     std::string script = ScriptHeadOfTable(parsed, has_extensions);
     std::string timeout_lines;
-    for (GivenServer given : parsed.servers) {
+    for (sim::GivenServer given : parsed.servers) {
         // A given candidate would never send its vote requests.
         if (given.role == Role::kCandidate && parsed.broken_rules.empty()) {
             given.role = Role::kFollower;
@@ -275,15 +277,15 @@ std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
             given.vote.reset();
             timeout_lines += "timeout " + PrintServer(given.server) + "\n";
         }
-        script += Print(SetInitialState{given, !parsed.broken_rules.empty()}) + "\n";
+        script += sim::Print(sim::SetInitialState{given, !parsed.broken_rules.empty()}) + "\n";
     }
     return script + timeout_lines;
 }
 
 static std::string EntriesText(std::span<const Entry> entries) {
     return Join(entries, " ", [](const Entry& entry) {
-        const bool is_term_only = entry.is_noop() && !IsHole(entry);
-        return is_term_only ? std::to_string(entry.term) : PrintEntryWithClient(entry);
+        const bool is_term_only = entry.is_noop() && !sim::IsHole(entry);
+        return is_term_only ? std::to_string(entry.term) : sim::PrintEntryWithClient(entry);
     });
 }
 
@@ -296,15 +298,16 @@ std::string LogCellText(const Log& log) {
     return EntriesText(StoredEntries(log));
 }
 
-std::vector<GivenServer> StatesOf(const Cluster& cluster) {
-    const std::vector<GivenServer>& given_servers = cluster.simulation().given_servers;
-    std::vector<GivenServer> states;
-    for (const Server& server : cluster.servers()) {
+std::vector<sim::GivenServer> StatesOf(const sim::Cluster& cluster) {
+    const std::vector<sim::GivenServer>& given_servers = cluster.simulation().given_servers;
+    std::vector<sim::GivenServer> states;
+    for (const sim::Server& server : cluster.servers()) {
         const Node& node = server.node();
         const Index base_index = node.log().base().index;
         if (!given_servers.empty()) {
-            const auto given = std::ranges::find(given_servers, server.id(), &GivenServer::server);
-            states.push_back(given == given_servers.end() ? GivenServer{server.id()} : *given);
+            const auto given =
+                std::ranges::find(given_servers, server.id(), &sim::GivenServer::server);
+            states.push_back(given == given_servers.end() ? sim::GivenServer{server.id()} : *given);
             continue;
         }
         states.push_back({.server = server.id(),
@@ -316,7 +319,7 @@ std::vector<GivenServer> StatesOf(const Cluster& cluster) {
                           .role = node.role(),
                           .first_index = base_index + 1,
                           .stated = {true, true, true, true}});
-        if (GivenServer& state = states.back(); state.snapshot > 0) {
+        if (sim::GivenServer& state = states.back(); state.snapshot > 0) {
             state.log.insert(state.log.begin(), Entry{node.log().base().term});
             state.first_index = base_index;
         }
@@ -324,13 +327,14 @@ std::vector<GivenServer> StatesOf(const Cluster& cluster) {
     return states;
 }
 
-std::optional<StateTable> TableOf(const Cluster& cluster, const std::vector<std::string>& names) {
+std::optional<StateTable> TableOf(const sim::Cluster& cluster,
+                                  const std::vector<std::string>& names) {
     if (cluster.imported_trace() ||
         cluster.servers().size() != cluster.initial_membership().voter_count)
         return std::nullopt;
     const Index first_index = cluster.omitted_entry_count() + 1;
     StateTable table{first_index == 1 ? "" : std::to_string(first_index), {}};
-    for (const GivenServer& given : StatesOf(cluster)) {
+    for (const sim::GivenServer& given : StatesOf(cluster)) {
         if (given.first_index != first_index || given.snapshot >= first_index ||
             given.log.size() > kTableEntriesMax)
             return std::nullopt;
@@ -350,4 +354,4 @@ std::optional<StateTable> TableOf(const Cluster& cluster, const std::vector<std:
     return table;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -13,10 +13,10 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/given/given_state.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Limits that keep the table quick to check after every key.
-constexpr std::size_t kTableRowsMax = kServersMax;
+constexpr std::size_t kTableRowsMax = sim::kServersMax;
 constexpr std::size_t kTableEntriesMax = 200;  // In one log.
 
 enum class TableColumn : std::uint8_t { kName, kLog, kTerm, kVote, kCommit };
@@ -57,11 +57,11 @@ struct TableError {
 // - Terms and votes are those of `CompleteTable`.
 // - An entry that is only a term gets the command of another entry with its index and term.
 struct ParsedTable {
-    std::vector<GivenServer> servers{};  // One for each row. An unreadable entry is a hole.
-    std::vector<GivenServer> entered{};  // As `servers`, but blank cells remain omitted.
-    std::vector<std::string> names{};    // One for each row.
+    std::vector<sim::GivenServer> servers{};  // One for each row. An unreadable entry is a hole.
+    std::vector<sim::GivenServer> entered{};  // As `servers`, but blank cells remain omitted.
+    std::vector<std::string> names{};         // One for each row.
     std::vector<TableError> errors{};
-    std::vector<BrokenRule> broken_rules{};  // Empty while there are errors.
+    std::vector<sim::BrokenRule> broken_rules{};  // Empty while there are errors.
     bool has_only_terms = true;  // The table has no commands, currentTerms, votes or roles.
 };
 
@@ -82,12 +82,12 @@ struct ParsedTable {
 // Returns one state for each server: the `given` one if the run has not begun and there is any, or
 // else its current state, with every field stated. A log then begins with the last entry of its
 // snapshot, of which only the term is known.
-[[nodiscard]] std::vector<GivenServer> StatesOf(const Cluster& cluster);
+[[nodiscard]] std::vector<sim::GivenServer> StatesOf(const sim::Cluster& cluster);
 
 // Returns the table of `StatesOf(cluster)`, in which omitted fields are blank, or nullopt if a
 // table cannot hold it: there are snapshots, non-voters or too many entries. `names` has one
 // element for each server.
-[[nodiscard]] std::optional<StateTable> TableOf(const Cluster& cluster,
+[[nodiscard]] std::optional<StateTable> TableOf(const sim::Cluster& cluster,
                                                 const std::vector<std::string>& names);
 
 // Replaces the punctuation of a Chinese input method, and no-break spaces, by ASCII.
@@ -97,4 +97,4 @@ struct ParsedTable {
 // Whether `word` is an underscore or a dash.
 [[nodiscard]] bool MeansHole(std::string_view word);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

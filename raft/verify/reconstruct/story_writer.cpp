@@ -38,7 +38,7 @@ LocalizedText SlotList(const Slots& servers) {
     std::vector<NodeId> ids;
     for (const std::size_t server : servers)
         ids.push_back(NodeId{static_cast<std::uint32_t>(server + 1)});
-    return sim::NamesOfServers(ids);
+    return explain::NamesOfServers(ids);
 }
 
 // The terms of the first `length` entries, as in "[1 1 2]".
@@ -116,7 +116,7 @@ class StoryWriter {
         ResetVolatileState();
         Tell(_("The cluster is now in the given state."));
         if (!ShowsGoal(cluster_, goal_)) return std::nullopt;
-        story_.end = sim::StatesOf(cluster_);
+        story_.end = verify::StatesOf(cluster_);
         return End();
     }
 

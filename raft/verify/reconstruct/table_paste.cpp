@@ -11,7 +11,7 @@
 
 #include "raft/base/text.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -170,4 +170,4 @@ PasteResult ReadPastedTable(std::string_view text) {
     return {std::move(table), message};
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

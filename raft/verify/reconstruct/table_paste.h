@@ -7,7 +7,7 @@
 #include "raft/base/i18n.h"
 #include "raft/verify/reconstruct/state_table.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // A text that `ReadPastedTable` accepts, to show to the user.
 inline constexpr const char* kPastedTableExample = "leader 1 1 2:x=1\nS2 1 1\nS3 1";
@@ -32,4 +32,4 @@ struct PasteResult {
 // `ParseTable` finds no errors in a table that is accepted, but its state may break rules of Raft.
 [[nodiscard]] PasteResult ReadPastedTable(std::string_view text);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -316,7 +316,7 @@ class Notes {
     }
 
     [[nodiscard]] std::string Set(const Configuration& configuration) const {
-        return view_.translator.Say(raft::sim::ConfigurationText(configuration));
+        return view_.translator.Say(raft::explain::ConfigurationText(configuration));
     }
     [[nodiscard]] Index MatchOf(NodeId id) const {
         const raft::Progress* const progress = node_.leading()->ProgressOf(id);

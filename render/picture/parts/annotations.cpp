@@ -221,11 +221,11 @@ raft::LocalizedText TargetsInWords(const ScreenTargets& targets) {
                                              : _("entries {first} to {last} on {servers}"),
                                          {{"first", range.first},
                                           {"last", range.second},
-                                          {"servers", raft::sim::JoinWithAnd(servers)}}));
+                                          {"servers", raft::explain::JoinWithAnd(servers)}}));
     }
     if (targets.message_filter)
         items.emplace_back(raft::ReplaceAll(PrintFilter(*targets.message_filter), "->", "→"));
-    return raft::sim::JoinWithAnd(items);
+    return raft::explain::JoinWithAnd(items);
 }
 
 // Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
@@ -443,7 +443,7 @@ bool IsSideBrace(const Annotation& annotation) {
 std::string AnnotationText(const Annotation& annotation, const FigurePanel& panel,
                            raft::Language language) {
     const auto* const names = panel.settings != nullptr ? &panel.settings->server_names : nullptr;
-    return raft::sim::Translator(language, false, names).Say(annotation.text);
+    return raft::explain::Translator(language, false, names).Say(annotation.text);
 }
 
 // Lays out the braces below entries and time ranges. One that would touch an earlier one goes

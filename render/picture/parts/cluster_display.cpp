@@ -262,7 +262,7 @@ std::optional<Micros> FinishedDuration(const View& view) {
         return std::nullopt;
     // The automatic speed is slow only while something happens.
     return kPlaybackMs *
-           (view.app_state.auto_speed ? raft::sim::kSpeedDefault : view.app_state.speed);
+           (view.app_state.auto_speed ? raft::explain::kSpeedDefault : view.app_state.speed);
 }
 
 std::string ShortName(const View& view, raft::NodeId id) {

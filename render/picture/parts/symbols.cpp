@@ -190,7 +190,7 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, V
 
 MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
     MessageSymbol symbol{raft::TypeOf(message), ColorTermOf(view, message.term), true,
-                         raft::sim::IsRoutine(message)};
+                         raft::explain::IsRoutine(message)};
     if (std::holds_alternative<raft::RequestVote>(message.body)) {
         symbol.candidate = ShortName(view, message.from);
     } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {

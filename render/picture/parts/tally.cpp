@@ -19,9 +19,9 @@ namespace {
 using raft::Index;
 using raft::NodeId;
 using raft::VoteResponse;
+using raft::explain::ServersIn;
 using raft::sim::NodeEventAs;
 using raft::sim::ScreenPart;
-using raft::sim::ServersIn;
 
 // ---- Counting ----
 

@@ -140,7 +140,7 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
             event != nullptr ? std::get_if<raft::sim::MessageEvent>(&event->body) : nullptr;
         if (reply != nullptr && reply->fate == raft::sim::MessageFate::kDelivered &&
             reply->message.to == node.id() && raft::IsReply(raft::TypeOf(reply->message)) &&
-            raft::sim::IsRoutine(reply->message))
+            raft::explain::IsRoutine(reply->message))
             followers.insert(reply->message.from);
     }
     if (followers.empty() || followers.size() > kNamedFollowersMax) return;

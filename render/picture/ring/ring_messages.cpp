@@ -144,7 +144,7 @@ Rank RankOf(const View& view, const Traveler& traveler) {
         selected.id == traveler.id)
         return Rank::kSelected;
     if (IsPointedAt(view, traveler)) return Rank::kPointedAt;
-    if (traveler.message != nullptr && raft::sim::IsRoutine(*traveler.message))
+    if (traveler.message != nullptr && raft::explain::IsRoutine(*traveler.message))
         return traveler.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
     return traveler.is_in_flight ? Rank::kOther : Rank::kLost;
 }
@@ -274,10 +274,11 @@ class MessageGroups {
                 gap < (traveler.is_stopped ? kStoppedJoinDistance : kJoinDistance) * size_;
             // Among a few messages, a count would be read as several of the kind that is shown.
             const MessageSymbol& shown = scene_.messages[index].symbol;
-            const bool stays_apart = travelers_.size() <= kSpreadMax && !traveler.is_stopped &&
-                                     traveler.message != nullptr &&
-                                     (raft::TypeOf(*traveler.message) != shown.type ||
-                                      raft::sim::IsRoutine(*traveler.message) != shown.is_routine);
+            const bool stays_apart =
+                travelers_.size() <= kSpreadMax && !traveler.is_stopped &&
+                traveler.message != nullptr &&
+                (raft::TypeOf(*traveler.message) != shown.type ||
+                 raft::explain::IsRoutine(*traveler.message) != shown.is_routine);
             if (is_near && !stays_apart && Join(index, traveler)) return;
         }
         route.symbols.emplace_back(fraction,

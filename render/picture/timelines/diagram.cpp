@@ -26,6 +26,7 @@ namespace render::views {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
 using raft::MessageType;
 using sim::EventId;
@@ -480,8 +481,8 @@ class Diagram {
             write("t" + number, style);
         if (!has_role && is_leader && bar.box.max.x > X(scene_.end_time))
             event_labels_.emplace_back(bar.box.center(), role);
-        const auto is_its_split_vote = [&](const sim::Fact& milestone) {
-            return milestone.Is<sim::facts::VoteSplit>() && milestone.term == bar.term &&
+        const auto is_its_split_vote = [&](const explain::Fact& milestone) {
+            return milestone.Is<explain::facts::VoteSplit>() && milestone.term == bar.term &&
                    milestone.at <= scene_.end_time;
         };
         if (bar.role == DisplayRole::kCandidate &&
@@ -668,7 +669,7 @@ class Diagram {
         }
         const auto box = Reserve(candidate_centers, BadgeSize());
         if (!box) return false;
-        const std::string time = sim::TimeText(footnote.at);
+        const std::string time = explain::TimeText(footnote.at);
         key_lines_.push_back(
             {view_.translator.Say(
                  _("{source}: {sentence}"),

@@ -256,7 +256,7 @@ class IntervalChooser {
                 if (span.start_time > start) Add(static_cast<Micros>(span.start_time));
             }
         }
-        for (const raft::sim::Fact& milestone : MilestonesOf(view_).past()) {
+        for (const raft::explain::Fact& milestone : MilestonesOf(view_).past()) {
             if (!milestone.is_action()) Add(milestone.at);
         }
         if (!view_.style.time_range) return;

@@ -342,7 +342,7 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
             for (const char* common : {"id", "cause", "at_us"}) json.erase(common);
             EventExample& example = examples[json.at("kind")];
             if (example.json.is_null())
-                example = {json, raft::sim::Describe(*event, kEnglish).text};
+                example = {json, raft::explain::Describe(*event, kEnglish).text};
             for (const auto& [key, value] : json.items()) {
                 if (!example.json.contains(key)) example.other_fields.insert(key);
             }

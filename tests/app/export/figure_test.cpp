@@ -335,7 +335,7 @@ TEST_CASE("figure: a bookmark can have any title, and a caption") {
     CHECK((Has(svg, "(a) " + title) && Has(svg, "(b) " + title)));
     CHECK(Has(svg, ">One &quot;word&quot;<"));
     CHECK(Has(DrawnAs(script, {.times = {At("bookmarks")}},
-                      raft::sim::NextLanguage(raft::Language::kEnglish)),
+                      raft::explain::NextLanguage(raft::Language::kEnglish)),
               ">一<"));
     const std::string alone = DrawnAs(script, {.times = {At("bookmark:y")}});
     CHECK((Has(alone, ">A title") && Has(alone, ">Two<") && !Has(alone, "(a)")));

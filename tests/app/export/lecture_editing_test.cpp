@@ -152,9 +152,9 @@ TEST_CASE("lecture editing: cluster resets every display setting, except those a
 TEST_CASE("lecture editing: commands and untitled steps use the names of their own cluster") {
     const std::string named = "cluster 3\nname S1 \"P\"\nsay \"a\"\ncluster 3\n";
     CHECK_FALSE(session::LoadScriptText("a", named + "crash P\n").ok());
-    CHECK(raft::sim::WithOwnNames("S1", PlayedToEnd(named).run().cluster()) == "S1");
+    CHECK(raft::explain::WithOwnNames("S1", PlayedToEnd(named).run().cluster()) == "S1");
     const session::Workspace shared = PlayedToEnd("name S1 \"P\"\ncluster 3\ncluster 3\ncrash P\n");
-    CHECK(raft::sim::WithOwnNames("S1", shared.run().cluster()) == "P");
+    CHECK(raft::explain::WithOwnNames("S1", shared.run().cluster()) == "P");
     const exports::Deck deck = DeckOf(named + "say \"b\"\n");
     CHECK(Has(exports::SvgOf(deck.slides.at(0).figure), ">P<"));
     CHECK(Has(exports::SvgOf(deck.slides.at(1).figure), ">S1<"));

@@ -420,7 +420,7 @@ TEST_CASE("slides: a plain run has the steps of its summary, unless its author h
     const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
     session::Run run(script);
     run.document().FinishScript();
-    const auto steps = Summarize(run.history(), 0, run.cluster().last_event()).steps;
+    const auto steps = raft::explain::Summarize(run.history(), 0, run.cluster().last_event()).steps;
     const exports::Deck deck = DeckOf({script});
     REQUIRE(deck.slides.size() == steps.size());
     CHECK(deck.warnings.empty());

@@ -199,7 +199,7 @@ TEST_CASE("video: a plain run stops only at its actions and its summary's steps,
     const std::vector<Shot> shots =
         Play(script, {.fps = 30}, [&](const std::string& caption, const Cluster& cluster) {
             // A step's text is shown only with the state that it describes.
-            for (const raft::sim::SummaryStep& step : steps) {
+            for (const raft::explain::SummaryStep& step : steps) {
                 if (caption != step.text.english()) continue;
                 const auto cursor = run.history().CursorOf(0, step.last_event).value();
                 CHECK(cluster.last_event() == run.history().At(cursor).last_event());
@@ -214,7 +214,7 @@ TEST_CASE("video: a plain run stops only at its actions and its summary's steps,
         all += shot.caption + "\n";
     }
     CAPTURE(all);
-    for (const raft::sim::SummaryStep& step : steps)
+    for (const raft::explain::SummaryStep& step : steps)
         CHECK(all.find(step.text.english()) != all.npos);
     for (const char* const action : {"S1's election", "partition", "S4's election", "C2", "healed"})
         CHECK(all.find(action) != all.npos);
@@ -280,7 +280,7 @@ TEST_CASE("video: a new cluster and a jump back in time are marked, with or with
                      "goto \"a\"\ncrash S1\nsay \"Two.\"\nrun 100ms\nsay \"Three.\"\n"
                      "cluster 3\nsay \"Four.\"\nrun 100ms\nsay \"Five.\"\n"));
         VideoOptions video{.narrated = narrated};
-        if (!narrated) video.speed = raft::sim::SpeedFrom(0.02);
+        if (!narrated) video.speed = raft::explain::SpeedFrom(0.02);
         auto timeline = exports::VideoTimeline::Start(workspace, video);
         REQUIRE(timeline.ok());
         render::views::UiState ui;

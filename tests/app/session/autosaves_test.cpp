@@ -101,7 +101,7 @@ TEST_CASE("autosaves: a run is written twice a second, and the next start resume
     CHECK(SavedRunText(run) == SavedRunText(workspace.run()));
     CHECK_FALSE(run.playing());
     CHECK(run.document().notice().text.english() ==
-          "Resumed your run at " + raft::sim::TimeText(workspace.run().cluster().now()) + ".");
+          "Resumed your run at " + raft::explain::TimeText(workspace.run().cluster().now()) + ".");
     opened.value().Apply(views::RunCommandText{"crash S3"});
     opened.value().Flush();
     REQUIRE(AutosavesIn(folder).size() == 1);
@@ -233,7 +233,7 @@ TEST_CASE("autosaves: one that is cut off at any byte offers its whole lines, an
         const auto lines = ScriptOf(text.substr(0, text.rfind('\n') + 1)).script.lines;
         REQUIRE(workspace.load_failure().has_value() == !lines.empty());
         if (lines.empty()) {
-            CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+            CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kBad);
         } else {
             CHECK(raft::HasSubstring(workspace.load_failure()->error.english(), "is incomplete"));
             workspace.Apply(views::ResolveDamagedFile{true});

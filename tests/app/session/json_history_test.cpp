@@ -18,7 +18,7 @@ session::Workspace Branched() {
          {"goto end", "put x 1", "run 100ms", "bookmark \"before\"", "crash S1", "run 600ms",
           "goto \"before\"", "branch what-if", "pause S2", "run 200ms"}) {
         workspace.Apply(views::RunCommandText{line});
-        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::sim::Tone::kBad,
+        CHECK_MESSAGE(workspace.run().document().notice().tone != raft::explain::Tone::kBad,
                       workspace.run().document().notice().text.english());
     }
     return workspace;

@@ -435,8 +435,8 @@ TEST_CASE("lessons: the number of pages is known from the first page on") {
 
 TEST_CASE("lessons: a core lesson names its rule on the page of rules") {
     std::set<std::string> ids;
-    for (const raft::sim::RuleBox& box : raft::sim::RuleBoxes()) {
-        for (const raft::sim::RuleSpec& rule : box.rules) ids.insert(rule.id);
+    for (const raft::explain::RuleBox& box : raft::explain::RuleBoxes()) {
+        for (const raft::explain::RuleSpec& rule : box.rules) ids.insert(rule.id);
     }
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);

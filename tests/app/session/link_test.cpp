@@ -207,7 +207,7 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
         INFO(scenario.id);
         session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
         // Automatic speed can stop between two events of one instant, which a time cannot name.
-        workspace.saved_run().document().SetSpeed(raft::sim::kSpeedDefault);
+        workspace.saved_run().document().SetSpeed(raft::explain::kSpeedDefault);
         for (int i = 0; i < 5; ++i) {
             PlayFor(workspace, rng.In(1, 500) * kMillisecond);
             const std::string text = CheckLinkHere(workspace);
@@ -230,7 +230,8 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
             PlayFor(workspace, rng.In(1, 400) * kMillisecond);
             if (rng.In(0, 4) == 0) workspace.Apply(views::PageRequest{});
             Type(workspace, OrdinaryAct(rng));
-            actions += workspace.run().document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
+            actions +=
+                workspace.run().document().notice().tone == raft::explain::Tone::kBad ? 0 : 1;
         }
         const std::string text = CheckLinkHere(workspace);
         CHECK(text.size() < 2000);

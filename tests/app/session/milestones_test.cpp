@@ -13,21 +13,21 @@ namespace app::milestones_test {
 
 namespace {
 
-namespace facts = raft::sim::facts;
+namespace facts = raft::explain::facts;
 namespace views = render::views;
-using raft::sim::Fact;
+using raft::explain::Fact;
 using raft::sim::kSecond;
 using session::Workspace;
 
 std::string TextOf(std::span<const Fact> milestones) {
     std::string text;
     for (const Fact& milestone : milestones)
-        text += DescribeFact(milestone).WithExplanation().english() + "\n";
+        text += raft::explain::DescribeFact(milestone).WithExplanation().english() + "\n";
     return text;
 }
 
-raft::sim::BranchMilestones MilestonesOf(Workspace& workspace) {
-    raft::sim::BranchMilestones milestones;
+raft::explain::BranchMilestones MilestonesOf(Workspace& workspace) {
+    raft::explain::BranchMilestones milestones;
     milestones.Update(workspace.run().history(), workspace.run().document().recent_events());
     return milestones;
 }
@@ -139,7 +139,7 @@ TEST_CASE("milestones: a commit is reported when it happens, and an overwrite in
 
 TEST_CASE("milestones: they do not depend on how a position was reached") {
     Workspace workspace = PlayedToEnd(kTwoLeaders);
-    raft::sim::BranchMilestones followed = MilestonesOf(workspace);
+    raft::explain::BranchMilestones followed = MilestonesOf(workspace);
     const std::string whole_run = TextOf(followed.all());
     const auto update = [&] {
         followed.Update(workspace.run().history(), workspace.run().document().recent_events());
@@ -168,7 +168,7 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         Workspace workspace{ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers +
                                      "\nset noop " + (has_noop ? "on\n" : "off\n"))};
         workspace.run().document().Play();
-        raft::sim::BranchMilestones milestones;
+        raft::explain::BranchMilestones milestones;
         const auto count = [&](bool (Fact::*is_counted)() const) {
             return std::ranges::count_if(milestones.past(), is_counted);
         };

@@ -32,7 +32,7 @@ EventId FocusId(Workspace& workspace) {
 
 std::string FocusKind(Workspace& workspace) {
     const Event* focus = workspace.run().document().EventOfStep();
-    return focus == nullptr ? "none" : raft::sim::KindName(*focus);
+    return focus == nullptr ? "none" : raft::explain::KindName(*focus);
 }
 
 // Plays until `done` and returns the real time that it took, at most two minutes.
@@ -59,7 +59,7 @@ Micros PlayElection(Workspace& workspace, Micros frame = kFrame) {
 void Type(Workspace& workspace, const std::string& line) {
     workspace.Apply(views::RunCommandText{line});
     workspace.FinishWork();
-    REQUIRE_MESSAGE(workspace.run().document().notice().tone != raft::sim::Tone::kBad, line);
+    REQUIRE_MESSAGE(workspace.run().document().notice().tone != raft::explain::Tone::kBad, line);
 }
 
 // S1 leads an idle cluster of five.
@@ -69,7 +69,7 @@ Workspace Idle(const std::string& setup = "") {
 
 // A caption of Play, and the real time for which it was on screen. The situation has no sentence.
 struct Shown {
-    raft::sim::StepCaption step{};
+    raft::explain::StepCaption step{};
     Micros duration = 0;
     Micros still_duration = 0;  // While the picture showed its stop.
 };
@@ -80,7 +80,8 @@ std::vector<Shown> Watch(Workspace& workspace, const std::function<bool()>& done
     for (Micros real = 0; !done() && real < 120 * kSecond; real += kFrame) {
         workspace.Advance(kFrame);
         const auto told = workspace.run().document().StepToTell();
-        const raft::sim::StepCaption step = told.caption ? *told.caption : raft::sim::StepCaption{};
+        const raft::explain::StepCaption step =
+            told.caption ? *told.caption : raft::explain::StepCaption{};
         if (shown.empty() || shown.back().step.event != step.event) shown.push_back({step});
         shown.back().duration += kFrame;
         if (!told.is_past) shown.back().still_duration += kFrame;
@@ -103,13 +104,14 @@ std::string TextOf(const std::vector<Shown>& shown) {
 // The last caption may have been cut short.
 void CheckReadable(const std::vector<Shown>& shown) {
     for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
-        const raft::sim::StepCaption& step = shown[i].step;
+        const raft::explain::StepCaption& step = shown[i].step;
         INFO(i, ": ", step.sentence.english());
         const auto is_alike = [&](const Shown& other) {
             return other.step.pattern == step.pattern;
         };
         const bool is_repeat = &*std::ranges::find_if(shown, is_alike) != &shown[i];
-        CHECK(shown[i].duration + 2 * kFrame >= ReadingTime(step) / (is_repeat ? 2 : 1));
+        CHECK(shown[i].duration + 2 * kFrame >=
+              raft::explain::ReadingTime(step) / (is_repeat ? 2 : 1));
     }
 }
 
@@ -123,7 +125,7 @@ std::string PlayAction(Workspace& workspace, const std::string& action,
     std::string expected;
     for (stepped.Pause(); stepped.history().position() <= workspace.run().history().position();
          stepped.StepForward(raft::sim::StepSize::kRound)) {
-        const raft::sim::StepCaption& step = *stepped.StepToTell().caption;
+        const raft::explain::StepCaption& step = *stepped.StepToTell().caption;
         if (!step.is_idle) expected += step.sentence.english() + "\n";
     }
     INFO(expected);
@@ -187,7 +189,7 @@ TEST_CASE("automatic speed: under load, only the fault and the election are told
 }
 
 TEST_CASE("fixed speed: a caption stays until it has been read, and an election is told") {
-    for (const double speed : raft::sim::kSpeedPresets) {
+    for (const double speed : raft::explain::kSpeedPresets) {
         Workspace workspace = Idle();
         workspace.Apply(views::SetSpeed{speed});
         Type(workspace, "crash S1");

@@ -21,6 +21,7 @@ namespace app::saved_script_test {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
 
 void Type(session::Workspace& workspace, const Lines& lines) {
@@ -70,7 +71,7 @@ Lines BranchesAndEvents(sim::History& history, std::size_t skipped_count = 0) {
         for (const sim::Event& event : events) {
             if (event.id <= branch.fork_event) continue;
             lines.push_back(number_of(event.id) + " at " + std::to_string(event.at) + " by " +
-                            number_of(event.cause) + ": " + sim::Describe(event).text);
+                            number_of(event.cause) + ": " + explain::Describe(event).text);
         }
     }
     return lines;

@@ -73,7 +73,7 @@ void CheckGivenStates(const std::vector<Script::Line>& lines) {
             cluster.Do(line->command);
         if (!is_given(*line) || (line + 1 != lines.end() && is_given(*(line + 1)))) continue;
         if (cluster.servers().size() != cluster.initial_membership().voter_count) continue;
-        std::vector<raft::sim::GivenServer> goal = raft::sim::StatesOf(cluster);
+        std::vector<raft::sim::GivenServer> goal = raft::verify::StatesOf(cluster);
         for (raft::sim::GivenServer& given : goal) {
             given.term = given.term_or_last();
             given.stated.term = given.stated.role = true;
@@ -356,7 +356,8 @@ TEST_CASE("scenarios: the Rules panel blames the failure in each bug's scenario 
             return id < events.front().id ? nullptr : &events.at(id - events.front().id);
         };
         const std::string note =
-            TraceRules(&*failure, find, history.cluster(), raft::Language::kEnglish).note;
+            raft::explain::TraceRules(&*failure, find, history.cluster(), raft::Language::kEnglish)
+                .note;
         CHECK_MESSAGE(note.starts_with("The injected bug " + name + " "), note);
     }
 }

@@ -31,7 +31,8 @@ session::Workspace Playing(std::string_view script) {
 void Type(session::Workspace& workspace, const std::string& text) {
     workspace.Apply(views::RunCommandText{text});
     INFO(text);
-    const bool refused = workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad;
+    const bool refused =
+        workspace.saved_run().document().notice().tone == raft::explain::Tone::kBad;
     CHECK_MESSAGE(!refused, workspace.saved_run().document().notice().text.english());
 }
 
@@ -321,13 +322,13 @@ TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles i
     CHECK(workspace.saved_run().cluster().last_event() >= 40);
     CHECK(workspace.saved_run().document().last_command() == "goto event 40");
     workspace.Apply(views::GoToEvent{999'999});
-    CHECK(workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.saved_run().document().notice().tone == raft::explain::Tone::kBad);
 
     Type(workspace, "goto start");
     workspace.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark});
     CHECK(workspace.saved_run().cluster().now() == 100 * kMillisecond);
     workspace.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark});
-    CHECK(workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.saved_run().document().notice().tone == raft::explain::Tone::kBad);
     Type(workspace, "step role");
     CHECK(workspace.saved_run().document().last_command() == "step role");
     CHECK(workspace.saved_run().cluster().now() < 500 * kMillisecond);
@@ -353,7 +354,7 @@ TEST_CASE("session: a step to a bookmark plays on to one that the script has pre
     CHECK(workspace.saved_run().cluster().now() == 500 * kMillisecond);
     step();
     CHECK(workspace.saved_run().cluster().now() == 500 * kMillisecond);
-    CHECK(workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.saved_run().document().notice().tone == raft::explain::Tone::kBad);
 }
 
 TEST_CASE("session: a script goes back by itself, and goes on from there on a new branch") {
@@ -377,7 +378,7 @@ TEST_CASE("session: what was done to a cluster cannot be taken back once there i
     PlayFor(workspace, 100 * kMillisecond);
     REQUIRE(workspace.saved_run().cluster().servers().size() == 3);
     workspace.Apply(views::RunCommandText{"undo"});
-    CHECK(workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.saved_run().document().notice().tone == raft::explain::Tone::kBad);
 }
 
 TEST_CASE("session: who plays freely from a text and acts before it finds the text again") {

@@ -48,11 +48,11 @@ void CheckWork(session::Workspace& workspace, Begin begin) {
     CHECK(workspace.pending_jobs() == nullptr);
     CHECK(StateOf(workspace.run().cluster()) == before);
     CHECK(session::SavedRunText(workspace.run(), session::SavedPosition::kCursor) == text);
-    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kPlain);
+    CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kPlain);
     begin();
     REQUIRE(workspace.pending_jobs() != nullptr);
     CHECK(LookOn(workspace) > 1);
-    CHECK(workspace.run().document().notice().tone != raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().notice().tone != raft::explain::Tone::kBad);
 }
 
 }  // namespace
@@ -124,7 +124,7 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
     REQUIRE(workspace.pending_jobs() != nullptr);
     CHECK(LookOn(workspace) > 1);
     CHECK(StateOf(workspace.run().cluster()) == before);
-    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kBad);
     CHECK(workspace.run().document().recent_events().Lines(true).size() ==
           session::Workspace(ScriptOf(kHeavy)).run().document().recent_events().Lines(true).size());
     Type(workspace, "crash S1");
@@ -188,7 +188,7 @@ TEST_CASE("session: no text of ours lets anybody wait") {
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
     session::Workspace workspace(ScriptOf("cluster 9 extended\nload 100000/s\n"));
-    workspace.run().document().SetSpeed(raft::sim::kSpeedMax);
+    workspace.run().document().SetSpeed(raft::explain::kSpeedMax);
     workspace.run().document().Play();
     for (int i = 0; i < 5; ++i) {
         const raft::sim::EventId before = workspace.run().cluster().last_event();

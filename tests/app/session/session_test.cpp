@@ -57,7 +57,7 @@ const std::vector<Deed>& Deeds() {
 session::Workspace PlayAt(int frames_per_second) {
     session::Workspace workspace(
         ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
-    workspace.run().document().SetSpeed(raft::sim::SpeedFrom(0.1));
+    workspace.run().document().SetSpeed(raft::explain::SpeedFrom(0.1));
     workspace.run().document().Play();
     Micros before = 0;
     std::size_t next = 0;
@@ -114,7 +114,7 @@ TEST_CASE("session: a command that is refused changes nothing and says why") {
     const std::string before = StateOf(workspace.run().cluster());
     workspace.Apply(views::RunCommandText{"restart S1"});
     CHECK(StateOf(workspace.run().cluster()) == before);
-    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kBad);
     CHECK_FALSE(workspace.run().document().modified());
     workspace.Apply(views::RunCommandText{"crsh S1"});
     CHECK(workspace.run().document().notice().text.english().find("crsh") != std::string::npos);
@@ -223,7 +223,7 @@ TEST_CASE("session: starting over and opening another scenario start from nothin
     CHECK(workspace.run().script().path_or_id == "leader-crash");
     workspace.Apply(views::OpenScenario{"no-such-scenario"});
     CHECK(workspace.run().script().path_or_id == "leader-crash");
-    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kBad);
 }
 
 TEST_CASE("demo cluster: its tour shows a write that survives a crash, unless the user acts") {

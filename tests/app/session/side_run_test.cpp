@@ -278,7 +278,7 @@ TEST_CASE("side run: neither a refused command nor an open question begins one")
         const std::string page = PageOf(workspace);
         Type(workspace, line);
         return !workspace.run().narration().has_left_page() && PageOf(workspace) == page &&
-               workspace.run().document().notice().tone == raft::sim::Tone::kBad;
+               workspace.run().document().notice().tone == raft::explain::Tone::kBad;
     };
     CHECK(is_refused("restart S1"));
     Request(workspace, Navigation::kNext);
@@ -353,7 +353,7 @@ TEST_CASE("side run: its origin is unchanged, and errors and long loads reach th
     REQUIRE(workspace.origin() != nullptr);
     CHECK(StateOf(workspace.origin()->cluster()) == page_state);
     workspace.Apply(views::OpenScenario{"no-such-scenario"});
-    CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(workspace.run().document().notice().tone == raft::explain::Tone::kBad);
     workspace.Open(ScriptOf("# open: complete\n# title: Long\nrun 200s\n"));
     REQUIRE(workspace.pending_jobs() != nullptr);
     for (int i = 0; i < 100'000 && workspace.pending_jobs() != nullptr; ++i)

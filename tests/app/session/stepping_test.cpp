@@ -18,6 +18,7 @@ namespace app::stepping_test {
 
 namespace {
 
+namespace explain = raft::explain;
 namespace sim = raft::sim;
 namespace views = render::views;
 using session::Workspace;
@@ -166,7 +167,7 @@ std::string BaseOfHighlight(Workspace& workspace) {
 }
 
 std::string Sentence(Workspace& workspace) {
-    const sim::StepCaption* const caption = workspace.run().document().StepToTell().caption;
+    const explain::StepCaption* const caption = workspace.run().document().StepToTell().caption;
     return caption != nullptr ? caption->sentence.english() : "";
 }
 

@@ -23,8 +23,8 @@ namespace app::story_link_test {
 namespace views = render::views;
 
 TEST_CASE("story link: a question from the trackers arrives with its texts and its answer") {
-    using enum raft::sim::Obstacle::Kind;
-    const std::map<std::string, raft::sim::Obstacle::Kind> reasons{
+    using enum raft::explain::Obstacle::Kind;
+    const std::map<std::string, raft::explain::Obstacle::Kind> reasons{
         {"one-of-two", kDown},
         {"half-gone", kDown},
         {"added-second", kDown},
@@ -59,9 +59,11 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         REQUIRE(workspace.run().narration().why_not_goal);
         std::ptrdiff_t named = 0;
         for (const auto& need :
-             ExplainWhyNot(workspace.run().cluster(), *workspace.run().narration().why_not_goal)
+             raft::explain::ExplainWhyNot(workspace.run().cluster(),
+                                          *workspace.run().narration().why_not_goal)
                  .preconditions) {
-            named += std::ranges::count(need.obstacles, reason.second, &raft::sim::Obstacle::kind);
+            named +=
+                std::ranges::count(need.obstacles, reason.second, &raft::explain::Obstacle::kind);
         }
         CHECK(named > 0);
         CHECK(session::LinkToCurrentState(workspace.run()).value().embedded_script ==

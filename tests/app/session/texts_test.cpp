@@ -27,9 +27,9 @@ void ForEachEvent(session::Workspace& workspace, const Visit& visit) {
 
 // The event as JSON and in each language, followed by the rule that it cites.
 std::string Example(const raft::sim::Event& event) {
-    const auto english = raft::sim::Describe(event, Language::kEnglish);
+    const auto english = raft::explain::Describe(event, Language::kEnglish);
     std::string text = ToJsonLine(session::EventJson(event)) + "\n" + english.text + "\n" +
-                       raft::sim::Describe(event, kChinese).text + "\n";
+                       raft::explain::Describe(event, kChinese).text + "\n";
     if (english.rule_text.empty()) return text;
     return text + "Rule: " + english.rule_text + " (paper " + english.paper_section +
            "; dissertation " + english.dissertation_section + ")\n";
@@ -39,7 +39,7 @@ std::string Example(const raft::sim::Event& event) {
 // log index of each server.
 std::string Summary(const raft::course::Scenario& scenario, const raft::sim::Cluster& cluster) {
     std::string text = scenario.id + ": " + std::to_string(cluster.last_event()) + " events, " +
-                       raft::sim::TimeText(cluster.now()) + ";";
+                       raft::explain::TimeText(cluster.now()) + ";";
     for (const auto& server : cluster.servers()) {
         const raft::Node& node = server.node();
         text += " " + std::to_string(node.current_term()) + "/" +
@@ -73,9 +73,9 @@ TEST_CASE("golden: the transcript of Figure 8") {
     session::Workspace workspace = PlayedToEnd(*session::FindScenario("figure-8"));
     std::string transcript;
     ForEachEvent(workspace, [&](const raft::sim::Event& event) {
-        if (!raft::sim::IsMajorEvent(event)) return;
-        transcript += raft::sim::TimeText(event.at) + "  " +
-                      raft::sim::Describe(event, Language::kEnglish).text + "\n";
+        if (!raft::explain::IsMajorEvent(event)) return;
+        transcript += raft::explain::TimeText(event.at) + "  " +
+                      raft::explain::Describe(event, Language::kEnglish).text + "\n";
     });
     CheckGolden("text/figure-8.txt", transcript);
 }

@@ -6,7 +6,7 @@
 #include "tests/raft/explain/why_not_probes.h"
 #include "tests/raft/sim/option_sets.h"
 
-namespace raft::sim::why_not_test {
+namespace raft::explain::why_not_test {
 
 // Replaces each # in `line` with a random server number, and each $ with a new number.
 inline std::string FillIn(std::string_view line, const Run& run, Rng& random) {
@@ -159,4 +159,4 @@ inline void MakeFuzzerRun(Run& run, Rng& random) {
     run.Do(RunFor{end - run.cluster().now()});
 }
 
-}  // namespace raft::sim::why_not_test
+}  // namespace raft::explain::why_not_test

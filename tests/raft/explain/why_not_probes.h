@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "raft/explain/sim_names.h"
 #include "raft/sim/commands/manual_commands.h"
 #include "raft/sim/commands/message_commands.h"
 #include "raft/sim/history/history.h"
@@ -15,7 +16,7 @@
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim::why_not_test {
+namespace raft::explain::why_not_test {
 
 using Ids = std::vector<NodeId>;
 
@@ -338,4 +339,4 @@ bool AnyBody(const std::vector<Message>& messages, const Test& test) {
     });
 }
 
-}  // namespace raft::sim::why_not_test
+}  // namespace raft::explain::why_not_test

@@ -67,7 +67,8 @@ sim::Cluster Played(const std::string& text) {
 
 // Returns every event of the replay as the window words it, after its time in milliseconds.
 std::string StoryOf(const sim::Cluster& cluster) {
-    const sim::Translator words(Language::kEnglish, false, cluster.imported_trace()->ShortNames());
+    const explain::Translator words(Language::kEnglish, false,
+                                    cluster.imported_trace()->ShortNames());
     std::string story;
     for (const sim::Event& event : cluster.events())
         story += std::to_string(event.at / kMillisecond) + " " + words.Describe(event).text + "\n";

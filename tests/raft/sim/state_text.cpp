@@ -126,7 +126,7 @@ std::string EventsText(const Cluster& cluster, EventId since) {
     for (const Event& event : cluster.events()) {
         if (event.id <= since) continue;
         out << event.id << " " << event.cause << " " << event.at << " " << Name(event.server) << " "
-            << Describe(event).text << "\n";
+            << explain::Describe(event).text << "\n";
     }
     return out.str();
 }

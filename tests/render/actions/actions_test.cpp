@@ -50,7 +50,7 @@ struct ActionFixture : HeadlessScreen {
             ui.selected_target = {raft::course::TargetKind::kMessage,
                                   history.cluster().network().InFlight().front()->id, 0};
         }
-        for (const raft::sim::RuleHandler& each : raft::sim::RuleHandlers()) {
+        for (const raft::explain::RuleHandler& each : raft::explain::RuleHandlers()) {
             if (action != nullptr && action->title == each.name) handler = each.name.english();
         }
         Frame();
@@ -253,7 +253,7 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
     for (const ImGuiKey key : {ImGuiKey_Z, ImGuiKey_R})
         CHECK(fixture.Press(key, false, true).empty());
     CHECK(fixture.Type("[").empty());
-    const std::string name = "[" + raft::sim::TimeText(fixture.history.cluster().now());
+    const std::string name = "[" + raft::explain::TimeText(fixture.history.cluster().now());
     CHECK(fixture.Press(ImGuiKey_Enter) ==
           Intents{raft::sim::Command{raft::sim::SetBookmark{name}}});
 }

@@ -59,7 +59,7 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     const auto& lines = screen.recent_events.Lines(false);
     REQUIRE(lines.size() >= 2);
     // In the last line, S1 counts its own vote.
-    const raft::sim::EventLine& sent = lines[lines.size() - 2];
+    const raft::explain::EventLine& sent = lines[lines.size() - 2];
     REQUIRE(sent.broadcast_copies.size() == 1);
     screen.ui.stage_view = ViewById("events");
     screen.ui.lists_events = true;

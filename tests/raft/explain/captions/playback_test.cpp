@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-namespace raft::sim::playback_test {
+namespace raft::explain::playback_test {
 
 namespace {
 
@@ -91,4 +91,4 @@ TEST_CASE("speed: beyond the presets, faster never slows down and slower never s
     CHECK(Slower(0.001) == doctest::Approx(0.001));
 }
 
-}  // namespace raft::sim::playback_test
+}  // namespace raft::explain::playback_test

@@ -11,7 +11,7 @@
 #include "raft/explain/facts/fact_log.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 struct RecordedStep {
     // The state before the step, and after each of its stages that had an event.
@@ -107,4 +107,4 @@ class RecordedRun {
     FactLog log_{/*keeps_minor_facts=*/false};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -11,7 +11,7 @@
 #include "tests/harness.h"
 #include "tests/raft/explain/captions/recorded_run.h"
 
-namespace raft::sim::step_caption_test {
+namespace raft::explain::step_caption_test {
 
 namespace {
 
@@ -281,4 +281,4 @@ TEST_CASE("step caption: the receiver of a write is named once") {
     }
 }
 
-}  // namespace raft::sim::step_caption_test
+}  // namespace raft::explain::step_caption_test

@@ -10,7 +10,7 @@
 #include "raft/explain/facts/fact.h"
 #include "raft/sim/cluster/cluster.h"
 
-namespace raft::sim::step_truth_test {
+namespace raft::explain::step_truth_test {
 
 using namespace facts;  // NOLINT(google-build-using-namespace)
 
@@ -316,4 +316,4 @@ concept IsClaimed = requires(const StageClaim& claim, const Kind& body) {
     claim.Holds(body);
 };
 
-}  // namespace raft::sim::step_truth_test
+}  // namespace raft::explain::step_truth_test

@@ -13,7 +13,7 @@
 #include "tests/raft/explain/why_not/why_not_claims.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::step_truth_test {
+namespace raft::explain::step_truth_test {
 
 namespace {
 
@@ -488,4 +488,4 @@ TEST_CASE("steps: more uncommitted writes than a fact log remembers are told in 
         HasSubstring(AuditedCaptions(writes + "run 20ms; heal; run 150ms"), "to 70, known to be"));
 }
 
-}  // namespace raft::sim::step_truth_test
+}  // namespace raft::explain::step_truth_test

@@ -10,7 +10,7 @@
 #include "raft/explain/events/describe.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim::cause_test {
+namespace raft::explain::cause_test {
 
 namespace {
 
@@ -171,4 +171,4 @@ TEST_CASE("cause: without a leader, a timeout is caused by the timer's last rese
     CHECK(causes == "heard;");
 }
 
-}  // namespace raft::sim::cause_test
+}  // namespace raft::explain::cause_test

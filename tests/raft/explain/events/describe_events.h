@@ -9,7 +9,7 @@
 #include "raft/explain/events/describe.h"
 #include "raft/sim/types/print.h"
 
-namespace raft::sim {
+namespace raft::explain {
 
 constexpr NodeId S1{1};
 constexpr NodeId S3{3};
@@ -72,4 +72,4 @@ inline RequestEvent MakeGetEvent(ReadMode mode, RequestStep step,
     return reading;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::explain

@@ -12,7 +12,7 @@
 #include "tests/raft/explain/events/describe_events.h"
 #include "tests/translation_checks.h"
 
-namespace raft::sim::describe_protocol_test {
+namespace raft::explain::describe_protocol_test {
 
 namespace {
 
@@ -411,4 +411,4 @@ TEST_CASE("describe: the rejection of a shorter log names the changed rule that 
     }
 }
 
-}  // namespace raft::sim::describe_protocol_test
+}  // namespace raft::explain::describe_protocol_test

@@ -11,7 +11,7 @@
 #include "tests/raft/explain/events/describe_events.h"
 #include "tests/translation_checks.h"
 
-namespace raft::sim::describe_test {
+namespace raft::explain::describe_test {
 
 namespace {
 
@@ -388,4 +388,4 @@ TEST_CASE("describe: heartbeats are details, elections are headlines") {
           EventImportance::kNormal);
 }
 
-}  // namespace raft::sim::describe_test
+}  // namespace raft::explain::describe_test

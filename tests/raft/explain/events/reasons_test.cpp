@@ -7,7 +7,7 @@
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim::reasons_test {
+namespace raft::explain::reasons_test {
 
 namespace {
 
@@ -121,4 +121,4 @@ TEST_CASE("reasons: a stale read is called stale, and a current one is not") {
     CHECK(Tells(cluster, "was a stale read: S3 returned the value 1"));
 }
 
-}  // namespace raft::sim::reasons_test
+}  // namespace raft::explain::reasons_test

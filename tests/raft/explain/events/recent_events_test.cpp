@@ -8,7 +8,7 @@
 #include "raft/sim/commands/fault_commands.h"
 #include "tests/translation_checks.h"
 
-namespace raft::sim::recent_events_test {
+namespace raft::explain::recent_events_test {
 
 namespace {
 
@@ -34,7 +34,7 @@ std::vector<Event> MakeEvents(EventId first, EventId last) {
 }  // namespace
 
 TEST_CASE("event feed: lists major events or all events, in order") {
-    raft::sim::RecentEvents recent_events;
+    raft::explain::RecentEvents recent_events;
     recent_events.Add(MakeEvents(1, 6));
     const auto& few = recent_events.Lines(false);
     REQUIRE(few.size() == 4);
@@ -47,22 +47,22 @@ TEST_CASE("event feed: lists major events or all events, in order") {
 }
 
 TEST_CASE("event feed: new lines are appended, and only the latest are kept") {
-    raft::sim::RecentEvents recent_events;
+    raft::explain::RecentEvents recent_events;
     recent_events.Add(MakeEvents(1, 10));
     CHECK(recent_events.Lines(true).size() == 10);
     recent_events.Add(MakeEvents(11, 300));
     const auto& lines = recent_events.Lines(true);
-    REQUIRE(lines.size() == raft::sim::RecentEvents::kLinesMax);
+    REQUIRE(lines.size() == raft::explain::RecentEvents::kLinesMax);
     CHECK(lines.back().event.id == 300);
-    CHECK(lines.front().event.id == 300 - raft::sim::RecentEvents::kLinesMax + 1);
-    CHECK(recent_events.OmittedEventCount(true) == 300 - raft::sim::RecentEvents::kLinesMax);
+    CHECK(lines.front().event.id == 300 - raft::explain::RecentEvents::kLinesMax + 1);
+    CHECK(recent_events.OmittedEventCount(true) == 300 - raft::explain::RecentEvents::kLinesMax);
     recent_events.Add(MakeEvents(301, 303));
     CHECK(recent_events.Lines(true).back().event.id == 303);
-    CHECK(recent_events.Lines(true).size() == raft::sim::RecentEvents::kLinesMax);
+    CHECK(recent_events.Lines(true).size() == raft::explain::RecentEvents::kLinesMax);
 }
 
 TEST_CASE("event feed: a long run evicts old events") {
-    raft::sim::RecentEvents recent_events;
+    raft::explain::RecentEvents recent_events;
     constexpr EventId kEvents = 100'000;
     for (EventId id = 1; id < kEvents; id += 1000) recent_events.Add(MakeEvents(id, id + 999));
     CHECK(recent_events.Find(1) == nullptr);
@@ -73,7 +73,7 @@ TEST_CASE("event feed: a long run evicts old events") {
 }
 
 TEST_CASE("event feed: a dropped message is kept for drawing") {
-    raft::sim::RecentEvents recent_events;
+    raft::explain::RecentEvents recent_events;
     Event event{.id = 1, .at = 500};
     event.body = raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kDropped, .id = 17};
     recent_events.Add({event});
@@ -90,7 +90,7 @@ TEST_CASE("event feed: a heartbeat lost to a cut link is minor, a random loss is
             .id = 17,
             .message = {raft::NodeId{1}, raft::NodeId{2}, 1, std::move(body)},
             .loss_reason = why};
-        return raft::sim::IsMajorEvent(event);
+        return raft::explain::IsMajorEvent(event);
     };
     using raft::sim::LossReason;
     CHECK_FALSE(lost(raft::AppendEntries{}, LossReason::kCut));
@@ -102,28 +102,29 @@ TEST_CASE("event feed: a heartbeat lost to a cut link is minor, a random loss is
 }
 
 TEST_CASE("text: times are truncated, not rounded, and long ones are in seconds") {
-    CHECK(raft::sim::TimeText(0) == "0.0 ms");
-    CHECK(raft::sim::TimeText(412'699) == "412.6 ms");
-    CHECK(raft::sim::TimeText(12'413'000) == "12.413 s");
-    CHECK(raft::sim::DurationText(6'240) == "6.2 ms");
-    CHECK(raft::sim::DurationText(51'900) == "51 ms");
-    CHECK(raft::sim::DurationText(2'500'000) == "2.5 s");
+    CHECK(raft::explain::TimeText(0) == "0.0 ms");
+    CHECK(raft::explain::TimeText(412'699) == "412.6 ms");
+    CHECK(raft::explain::TimeText(12'413'000) == "12.413 s");
+    CHECK(raft::explain::DurationText(6'240) == "6.2 ms");
+    CHECK(raft::explain::DurationText(51'900) == "51 ms");
+    CHECK(raft::explain::DurationText(2'500'000) == "2.5 s");
 }
 
 TEST_CASE("text: Chinese has spaces only next to Latin text") {
-    const raft::sim::Translator chinese(kChinese);
+    const raft::explain::Translator chinese(kChinese);
     const raft::MsgId in_term = raft::_("{server} is in term {term}");
     CHECK(chinese.Say(in_term, {{"server", "S1"}, {"term", "3"}}) == "S1 在任期 3");
     CHECK(chinese.Say(in_term, {{"server", "查理"}, {"term", "3"}}) == "查理在任期 3");
     const raft::MsgId expected = raft::_("expected \"{condition}\", but {found}");
     CHECK(chinese.Say(expected, {{"condition", "leader"}, {"found", "S1"}}) ==
           "应为“leader”，但是 S1");
-    CHECK(raft::sim::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");
+    CHECK(raft::explain::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) ==
+          "{S1 S2} and 3");
 }
 
 TEST_CASE("text: classroom labels preserve plurals, capitals, property names and commands") {
     const auto said = [](const char* text, raft::Language language) {
-        return raft::sim::RelabelForClass(text, language);
+        return raft::explain::RelabelForClass(text, language);
     };
     CHECK(said("Leaders of two terms: S3's logs, S12's log.", raft::Language::kEnglish) ==
           "Class monitors of two school terms: Charlie's notebooks, S12's notebook.");
@@ -134,8 +135,8 @@ TEST_CASE("text: classroom labels preserve plurals, capitals, property names and
           "查理当选学期 4 的班长，爱丽丝的笔记本更旧");
     raft::sim::Event event;
     event.body = raft::sim::CommandEvent{raft::sim::Crash{raft::NodeId{3}}};
-    CHECK(raft::sim::Translator(raft::Language::kEnglish, true).Describe(event).text ==
+    CHECK(raft::explain::Translator(raft::Language::kEnglish, true).Describe(event).text ==
           "Charlie was made to crash.");
 }
 
-}  // namespace raft::sim::recent_events_test
+}  // namespace raft::explain::recent_events_test

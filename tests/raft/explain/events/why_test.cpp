@@ -13,7 +13,7 @@
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/history_helpers.h"
 
-namespace raft::sim::why_test {
+namespace raft::explain::why_test {
 
 namespace {
 
@@ -199,4 +199,4 @@ TEST_CASE("why: a long chain omits minor events, except the direct cause and the
     CHECK(CondenseChain(chain).steps.size() == 6);
 }
 
-}  // namespace raft::sim::why_test
+}  // namespace raft::explain::why_test

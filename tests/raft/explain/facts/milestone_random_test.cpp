@@ -16,7 +16,7 @@
 #include "tests/raft/sim/script_syntax.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::milestone_random_test {
+namespace raft::explain::milestone_random_test {
 
 namespace {
 
@@ -359,4 +359,4 @@ TEST_CASE("milestones: no fault of the fuzzer leads to script syntax or a missin
     CHECK(count > 10 * Scaled(200));
 }
 
-}  // namespace raft::sim::milestone_random_test
+}  // namespace raft::explain::milestone_random_test

@@ -8,7 +8,7 @@
 #include "raft/sim/commands/fault_commands.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim::milestone_transcript_test {
+namespace raft::explain::milestone_transcript_test {
 
 namespace {
 
@@ -230,4 +230,4 @@ TEST_CASE("transcript: an event keeps a command that was only borrowed") {
     CHECK(Print(All<CommandEvent>(cluster).front().command) == "crash S2");
 }
 
-}  // namespace raft::sim::milestone_transcript_test
+}  // namespace raft::explain::milestone_transcript_test

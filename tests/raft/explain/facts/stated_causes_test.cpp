@@ -15,7 +15,7 @@
 #include "tests/raft/explain/why_not/why_not_claims.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::stated_causes_test {
+namespace raft::explain::stated_causes_test {
 
 namespace {
 
@@ -1084,4 +1084,4 @@ TEST_CASE("situation: it calls nothing impossible that a broken rule then does")
         "cannot commit");
 }
 
-}  // namespace raft::sim::stated_causes_test
+}  // namespace raft::explain::stated_causes_test

@@ -28,7 +28,7 @@
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::rules_test {
+namespace raft::explain::rules_test {
 
 namespace {
 
@@ -870,4 +870,4 @@ TEST_CASE("rules: an event without a rule does not show the rules of another rol
     CHECK(handler_after("pause S1\n") == "all-servers");
 }
 
-}  // namespace raft::sim::rules_test
+}  // namespace raft::explain::rules_test

@@ -16,7 +16,7 @@
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::outline_truth_test {
+namespace raft::explain::outline_truth_test {
 
 namespace {
 
@@ -623,4 +623,4 @@ TEST_CASE("outline: each sentence about a random run is true") {
                       "NEVER SAID: " << std::string(kind.pattern));
 }
 
-}  // namespace raft::sim::outline_truth_test
+}  // namespace raft::explain::outline_truth_test

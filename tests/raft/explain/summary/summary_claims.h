@@ -7,7 +7,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "tests/raft/explain/summary/summary_reading.h"
 
-namespace raft::sim::summary_truth_test::claims {
+namespace raft::explain::summary_truth_test::claims {
 
 struct Claim {
     const char* pattern;
@@ -1056,4 +1056,4 @@ inline constexpr BoxClaim kBoxClaims[] = {
             const Stretch& e) { return s.Of(id).log().base().index >= e.last; }},
 };
 
-}  // namespace raft::sim::summary_truth_test::claims
+}  // namespace raft::explain::summary_truth_test::claims

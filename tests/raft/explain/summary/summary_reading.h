@@ -12,7 +12,7 @@
 #include "raft/sim/types/print.h"
 #include "tests/raft/explain/why_not_probes.h"
 
-namespace raft::sim::summary_truth_test {
+namespace raft::explain::summary_truth_test {
 
 using why_not_test::Ids;
 using why_not_test::IsQuorum;
@@ -191,4 +191,4 @@ struct Scene {
     }
 };
 
-}  // namespace raft::sim::summary_truth_test
+}  // namespace raft::explain::summary_truth_test

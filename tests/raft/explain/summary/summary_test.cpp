@@ -12,7 +12,7 @@
 #include "tests/harness.h"
 #include "tests/raft/sim/helpers.h"
 
-namespace raft::sim::summary_test {
+namespace raft::explain::summary_test {
 
 namespace {
 
@@ -303,4 +303,4 @@ TEST_CASE("summary: a box never covers only a part of the entries that its step 
     CHECK(last.mark.value().targets == ScreenTargets{.servers = {kS1, kS2}});
 }
 
-}  // namespace raft::sim::summary_test
+}  // namespace raft::explain::summary_test

@@ -13,7 +13,7 @@
 #include "tests/raft/explain/why_not/why_not_claims.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::summary_truth_test {
+namespace raft::explain::summary_truth_test {
 
 namespace {
 
@@ -440,4 +440,4 @@ TEST_CASE("summary: each clause, title and mark of a generated run is true") {
         CHECK_MESSAGE(said.contains(claim.pattern), "NEVER SAID: " << std::string(claim.pattern));
 }
 
-}  // namespace raft::sim::summary_truth_test
+}  // namespace raft::explain::summary_truth_test

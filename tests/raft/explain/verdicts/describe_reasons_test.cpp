@@ -12,7 +12,7 @@
 #include "tests/raft/explain/events/describe_events.h"
 #include "tests/translation_checks.h"
 
-namespace raft::sim::describe_reasons_test {
+namespace raft::explain::describe_reasons_test {
 
 namespace {
 
@@ -178,4 +178,4 @@ TEST_CASE("describe: every enumerator of simulator events has a distinct text") 
     });
 }
 
-}  // namespace raft::sim::describe_reasons_test
+}  // namespace raft::explain::describe_reasons_test

@@ -6,7 +6,7 @@
 #include "raft/explain/why_not/why_not.h"
 #include "raft/sim/script/command_table.h"
 
-namespace raft::sim::recorded_why_not_test {
+namespace raft::explain::recorded_why_not_test {
 
 Cluster RecordingOf(std::initializer_list<std::string> lines) {
     Cluster cluster({.voter_count = 3});
@@ -42,4 +42,4 @@ TEST_CASE("why not: for an imported trace, uses only its terms, votes and logs")
     CHECK(AnswerHas(RecordingOf({"recorded"}), {kLeader}, "does not contain enough"));
 }
 
-}  // namespace raft::sim::recorded_why_not_test
+}  // namespace raft::explain::recorded_why_not_test

@@ -14,7 +14,7 @@
 #include "raft/sim/types/print.h"
 #include "tests/raft/explain/why_not_probes.h"
 
-namespace raft::sim::why_not_test {
+namespace raft::explain::why_not_test {
 
 // One sentence of an answer, with the values of its placeholders.
 struct Claim {
@@ -308,7 +308,7 @@ inline constexpr ClaimKind kServerClaims[] = {
      [](const Claim& c) {
          return std::ranges::any_of(
              c.NodeOf(c.obstacle->server).options().bugs.List(),
-             [&](Bug bug) { return SpecOf(bug).description.english() == c["what"]; });
+             [&](Bug bug) { return sim::SpecOf(bug).description.english() == c["what"]; });
      }},
     {"Only time must pass.", IsRule},
     {"It will happen in {time}.",
@@ -984,4 +984,4 @@ inline std::vector<ClaimKind> AllClaimKinds() {
     return kinds;
 }
 
-}  // namespace raft::sim::why_not_test
+}  // namespace raft::explain::why_not_test

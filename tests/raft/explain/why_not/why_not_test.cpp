@@ -15,7 +15,7 @@
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::why_not_test {
+namespace raft::explain::why_not_test {
 
 namespace {
 
@@ -718,4 +718,4 @@ TEST_CASE("why not: a goal is overdue relative to the election timeout, until it
     CHECK(OverdueGoal(cluster) == GoalOf("answered C1"));
 }
 
-}  // namespace raft::sim::why_not_test
+}  // namespace raft::explain::why_not_test

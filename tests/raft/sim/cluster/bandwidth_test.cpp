@@ -140,9 +140,9 @@ TEST_CASE("bandwidth: the stall and why not name a congested link") {
     DoAll(cluster, "release timers; run 10s");
     REQUIRE_FALSE(cluster.stalls().empty());
     CHECK(cluster.stalls()[0].cause == StallCause::kCongested);
-    const WhyNotResult result =
-        ExplainWhyNot(cluster, {.kind = Goal::Kind::kLeader, .server = kS1});
-    const std::string answer = FormatWhyNotResult(result, Language::kEnglish);
+    const explain::WhyNotResult result =
+        explain::ExplainWhyNot(cluster, {.kind = Goal::Kind::kLeader, .server = kS1});
+    const std::string answer = explain::FormatWhyNotResult(result, Language::kEnglish);
     CHECK(answer.find("- At 1kB/s, a message from S1 to S") != std::string::npos);
     DoAll(cluster, "set bandwidth unlimited");
     DoAll(cluster, "run until committed *:x=1 within 2s");

@@ -35,7 +35,7 @@ std::vector<std::string> TransitTexts(const Cluster& cluster) {
     for (const Event& event : cluster.events()) {
         const auto* const request = std::get_if<RequestEvent>(&event.body);
         if (request != nullptr && request->fate != MessageFate::kSent)
-            texts.push_back(Describe(event).text);
+            texts.push_back(explain::Describe(event).text);
     }
     return texts;
 }
@@ -43,7 +43,7 @@ std::vector<std::string> TransitTexts(const Cluster& cluster) {
 // Returns the short answer to "why not answered C1", and checks that after `repair` C1 is answered.
 std::string ReasonRemovedBy(Cluster& cluster, std::string_view repair) {
     const Goal goal{.kind = Goal::Kind::kAnswered, .client = ClientId{1}};
-    std::string reason = ExplainWhyNot(cluster, goal).answer.english();
+    std::string reason = explain::ExplainWhyNot(cluster, goal).answer.english();
     DoAll(cluster, repair);
     DoAll(cluster, "run 2s");
     CHECK(std::ranges::none_of(NonEmpty(cluster.requests()), &Request::waiting));

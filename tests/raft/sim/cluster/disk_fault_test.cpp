@@ -108,9 +108,9 @@ TEST_CASE("disk faults: advice to replace a server says that this needs a majori
         texts.emplace_back(spec.text.In(Language::kEnglish));
         texts.emplace_back(spec.citation.rule_text.In(Language::kEnglish));
     };
-    add(SpecOf(LifecycleChange::kWiped));
-    add(SpecOf(DiskReason::kRefusedDamaged));
-    add(SpecOf(DiskReason::kRefusedNoSnapshot));
+    add(explain::SpecOf(LifecycleChange::kWiped));
+    add(explain::SpecOf(DiskReason::kRefusedDamaged));
+    add(explain::SpecOf(DiskReason::kRefusedNoSnapshot));
     std::erase_if(
         texts, [](const std::string& text) { return text.find("new name") == std::string::npos; });
     CHECK(texts.size() == 5);

@@ -199,12 +199,12 @@ TEST_CASE("edit: the event describes the new contents of the disk") {
     REQUIRE(std::holds_alternative<EditEvent>(edit.body));
     CHECK(edit.cause == command.id);
     CHECK(edit.server == kS3);
-    CHECK(KindName(edit) == std::string("edit"));
-    CHECK(Describe(edit).text ==
+    CHECK(explain::KindName(edit) == std::string("edit"));
+    CHECK(explain::Describe(edit).text ==
           "S3's disk was edited manually: currentTerm = 4, votedFor = S1, and its log ended at "
           "(term 2, index "
           "2).");
-    CHECK(Describe(edit, kChinese).text ==
+    CHECK(explain::Describe(edit, kChinese).text ==
           "S3 的磁盘被手动修改：currentTerm = 4，votedFor = S1，日志止于（任期 2，索引 2）。");
     for (const RoleChanged& role : AllNodeEvents<RoleChanged>(cluster)) CHECK(role.term == 4);
 }

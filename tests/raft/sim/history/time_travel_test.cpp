@@ -57,7 +57,7 @@ std::string StateAndFutureOf(const Cluster& original) {
     cluster.RunUntil(cluster.now() + kSecond);
     for (const Event& event : cluster.events()) {
         state += std::to_string(event.id) + "<" + std::to_string(event.cause) + "@" +
-                 std::to_string(event.at) + Describe(event).text + "\n";
+                 std::to_string(event.at) + explain::Describe(event).text + "\n";
     }
     return state;
 }
@@ -337,7 +337,7 @@ TEST_CASE("time travel: replayed events equal the originals, and the index agree
     REQUIRE(again.size() == lived.size());
     for (std::size_t i = 0; i < lived.size(); ++i) {
         CHECK(again[i].id == lived[i].id);
-        CHECK(Describe(again[i]).text == Describe(lived[i]).text);
+        CHECK(explain::Describe(again[i]).text == explain::Describe(lived[i]).text);
         const auto noted = history.FindIndexed(0, lived[i].id);
         REQUIRE(noted.has_value());
         CHECK(noted->at == lived[i].at);

@@ -308,7 +308,8 @@ TEST_CASE("chinese: a violation's name and detail are translated") {
     const Event event{.body = ViolationEvent{raft::Property::kElectionSafety,
                                              Bilingual("S1 and S3 both lead term 2.",
                                                        "S1 和 S3 都是任期 2 的领导者。")}};
-    CHECK(Describe(event, kChinese).text == "违反了选举安全性：S1 和 S3 都是任期 2 的领导者。");
+    CHECK(explain::Describe(event, kChinese).text ==
+          "违反了选举安全性：S1 和 S3 都是任期 2 的领导者。");
 
     Cluster cluster = ManualCluster(5);
     Do(cluster, {"timeout S1", "deliver RequestVote S1 -> S2", "deliver RequestVote S1 -> S3",

@@ -343,7 +343,7 @@ Command Any(ValueGenerator& draw) {
 
 // Checks the sentence of the action's event in both languages, and returns the English one.
 std::string CheckedSentence(const Command& command) {
-    const LocalizedText text = DescribeInAllLanguages({.body = CommandEvent{command}});
+    const LocalizedText text = explain::DescribeInAllLanguages({.body = CommandEvent{command}});
     INFO(Print(command), " -> ", text.english());
     CheckChinese(text);
     CheckChineseWording(text.In(kChinese));

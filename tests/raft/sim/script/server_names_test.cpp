@@ -53,13 +53,13 @@ TEST_CASE("names: a name such as S1 hides that id only in the window") {
     CHECK(printed("crash \"S1\"") == "crash S2");
     context.names_hide_ids = true;
     CHECK(printed("crash S1") == "crash S2");
-    CHECK(WithOwnNames("S1 voted for S2.", cluster) == "S0 voted for S1.");
+    CHECK(explain::WithOwnNames("S1 voted for S2.", cluster) == "S0 voted for S1.");
 }
 
 TEST_CASE("names: a series continues, and a sentence leaves out a suffix after an id") {
     Cluster cluster({.voter_count = 3});
     DoAll(cluster, R"x(name S1 "S1 (old)"; name S2 "P2"; name S3 "P3")x");
-    CHECK(WithOwnNames("S1, S2 and S4", cluster) == "S1, P2 and P4");
+    CHECK(explain::WithOwnNames("S1, S2 and S4", cluster) == "S1, P2 and P4");
     CHECK(Print(std::get<Command>(ParseLine("add P4", ParseContextOf(cluster)).value())) ==
           "add S4");
 }
@@ -71,21 +71,21 @@ TEST_CASE("names: keys and values stay verbatim") {
     const std::vector<std::string> names = OwnNamesOf(cluster, Language::kEnglish);
     std::string story;
     for (const Event& event : cluster.events())
-        story += Translator(Language::kEnglish, false, &names).Describe(event).text + "\n";
+        story += explain::Translator(Language::kEnglish, false, &names).Describe(event).text + "\n";
     CHECK(story.find(R"("write owner="S1"" succeeded)") != std::string::npos);
     for (const char* const renamed :
          {"owner P1", "owner=P1", "owner=\"P1", "value P1", "returned P1"})
         CHECK(story.find(renamed) == std::string::npos);
-    CHECK(WithOwnNames(R"(expected "state S1 owner=S1")", cluster) ==
+    CHECK(explain::WithOwnNames(R"(expected "state S1 owner=S1")", cluster) ==
           R"(expected "state P1 owner=S1")");
-    CHECK(WithOwnNames(ErrorFrom(cluster, "expect state S1 owner=P1"), cluster)
+    CHECK(explain::WithOwnNames(ErrorFrom(cluster, "expect state S1 owner=P1"), cluster)
               .find("of P1, owner is \"S1\"") != std::string::npos);
 }
 
 TEST_CASE("names: the sentence of a command renames servers once, and no key or value") {
     const std::vector<std::string> names{"S0", "S1", "S2"};
     const auto echo = [&](const char* line) {
-        return Translator(Language::kEnglish, false, &names)
+        return explain::Translator(Language::kEnglish, false, &names)
             .Describe({.body = CommandEvent{std::get<Command>(*ParseLine(line))}})
             .text;
     };

@@ -36,11 +36,11 @@ std::string OutlineText(const FailingRun& run) {
     return Join(run.counterexample.outline, "\n", [](auto& step) { return step.text.english(); });
 }
 
-sim::Summary SummaryOfReplay(const FailingRun& run) {
+explain::Summary SummaryOfReplay(const FailingRun& run) {
     sim::History history;
     for (const sim::Command& command : run.counterexample.AllCommands(Captions::kNone))
         REQUIRE(history.Do(command).ok());
-    return Summarize(history, 0, history.cluster().last_event());
+    return raft::explain::Summarize(history, 0, history.cluster().last_event());
 }
 
 // Replays the printed steps with all of `bugs`. Each must do what it says, with the same result.
@@ -55,7 +55,7 @@ void CheckObeys(const FailingRun& run, const BugSet& bugs) {
             REQUIRE(ExecuteLines(cluster, {sim::Print(command)}).ok());
         for (const LocalizedText& description : step.descriptions) {
             CHECK(std::ranges::any_of(cluster.events(), [&](const sim::Event& event) {
-                return sim::Describe(event).text == description.english();
+                return explain::Describe(event).text == description.english();
             }));
         }
     }
@@ -76,8 +76,9 @@ void CheckRun(const FailingRun& run) {
         return index < events.size() ? &events[index] : nullptr;
     };
     for (const sim::Event& event : events) {
-        (void)sim::DescribeInAllLanguages(event);
-        CHECK(sim::TraceRules(&event, find_event, cluster, Language::kEnglish).handler != nullptr);
+        (void)explain::DescribeInAllLanguages(event);
+        CHECK(explain::TraceRules(&event, find_event, cluster, Language::kEnglish).handler !=
+              nullptr);
     }
     CHECK(cluster.violations().empty() == !run.failure.violated_property.has_value());
     if (!cluster.violations().empty())
@@ -86,7 +87,8 @@ void CheckRun(const FailingRun& run) {
                               [](auto& line) { return line.starts_with("expect"); }));
     // Each change that the run needs is marked, and no sentence has an identifier.
     std::string outline;
-    for (const LocalizedText& line : NumberedLines(told.outline)) outline += line.english() + "\n";
+    for (const LocalizedText& line : explain::NumberedLines(told.outline))
+        outline += line.english() + "\n";
     CAPTURE(outline);
     for (const Bug bug : run.needed_bugs.List()) {
         const sim::BugSpec& spec = sim::SpecOf(bug);
@@ -162,7 +164,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
 
 TEST_CASE("rule search: the mark is at the step that makes the difference") {
     const RuleSearch search = Searched({.bugs = SetOf({Bug::kElectionQuorum2})});
-    const std::vector<sim::SummaryStep>& outline = search.run()->counterexample.outline;
+    const std::vector<explain::SummaryStep>& outline = search.run()->counterexample.outline;
     REQUIRE(outline.size() >= 3);
     CHECK(outline[0].correct_text.empty());
     CHECK(HasSubstring(outline[1].text.english(), "was elected leader of term 1"));
@@ -261,7 +263,7 @@ TEST_CASE("rule search: a known run counts only if it fails, and is tried on com
 TEST_CASE("rule search: the run of a stall obeys all changes") {
     const BugSet bugs = SetOf({Bug::kFirstServerCampaigns, Bug::kNoSelfVote});
     const RuleSearch search = Searched({.bugs = bugs, .stops_at_stall = true});
-    for (const sim::SummaryStep& step : search.run()->counterexample.outline)
+    for (const explain::SummaryStep& step : search.run()->counterexample.outline)
         CHECK_FALSE(HasSubstring(step.text.english(), "S2 timed out"));
     // The other change would stall too, but never gets to act.
     CHECK(search.run()->needed_bugs == SetOf({Bug::kFirstServerCampaigns}));
@@ -379,8 +381,8 @@ TEST_CASE("rule search: unanimous commits do not make it safe to discard the log
 
 TEST_CASE("rule search: the summary of a saved run has at most two sentences per panel") {
     const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers})});
-    const sim::Summary summary = SummaryOfReplay(*search.run());
-    for (const sim::SummaryStep& step : summary.steps)
+    const explain::Summary summary = SummaryOfReplay(*search.run());
+    for (const explain::SummaryStep& step : summary.steps)
         CHECK_MESSAGE(std::ranges::count(step.text.english(), '.') <= 2, step.text.english());
     CHECK(HasSubstring(summary.steps.back().text.english(), "State Machine Safety was violated"));
 }

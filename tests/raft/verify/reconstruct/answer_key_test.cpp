@@ -351,7 +351,7 @@ Table TableOfRandomRun(std::uint64_t seed) {
         return server.node().log().last_index() >= length;
     };
     while (std::ranges::none_of(cluster.servers(), is_long)) TakeRandomStep(cluster, rng);
-    return StatesOf(cluster);
+    return verify::StatesOf(cluster);
 }
 
 void CheckRandomRunKeeps(const Table& table, const EntrySet& safe, std::uint64_t seed) {

@@ -124,7 +124,7 @@ std::vector<State> StatesOfFuzzerRun(std::uint64_t seed) {
     for (const verify::TimedCommand& timed : run.script.commands) {
         while (cluster.NextDue().value_or(timed.at + 1) <= timed.at) {
             cluster.StepEvent();
-            State state = StatesOf(cluster);
+            State state = verify::StatesOf(cluster);
             if (std::ranges::any_of(state, is_out_of_range)) return states;
             if (states.empty() || state != states.back()) states.push_back(std::move(state));
         }
@@ -297,7 +297,7 @@ TEST_CASE("reconstruct: no state that the model checker reaches is unreachable")
     std::set<std::string> seen;
     for (std::uint64_t number = 0; number < explorer.state_count(); number += stride + 1) {
         const auto trace = explorer.TraceTo(static_cast<std::uint32_t>(number));
-        const State state = StatesOf(
+        const State state = verify::StatesOf(
             verify::ReplayMoves(start, explorer.state_space(), trace, false).value().final_cluster);
         if (seen.insert(TextOf(state)).second)
             CHECK_MESSAGE(AnswerFor(state) != Answer::kUnreachable, TextOf(state));

@@ -25,17 +25,17 @@ constexpr const char* kFigure7 =
     "leader 1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n"
     "(d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3\n";
 
-StateTable Pasted(const std::string& text) {
-    return ReadPastedTable(text).table.value();
+verify::StateTable Pasted(const std::string& text) {
+    return verify::ReadPastedTable(text).table.value();
 }
 
 // Each line is "log|term|vote|commit|role", of S1, S2 and so on.
-StateTable Rows(const std::vector<std::string>& lines) {
-    StateTable table{.rows = {}};
+verify::StateTable Rows(const std::vector<std::string>& lines) {
+    verify::StateTable table{.rows = {}};
     for (std::string_view line : lines) {
-        TableRow& row = table.rows.emplace_back();
-        row[TableColumn::kName] = "S" + std::to_string(table.rows.size());
-        for (std::size_t i = 1; i < kTableColumnCount; ++i)
+        verify::TableRow& row = table.rows.emplace_back();
+        row[verify::TableColumn::kName] = "S" + std::to_string(table.rows.size());
+        for (std::size_t i = 1; i < verify::kTableColumnCount; ++i)
             row.cells.at(i) = Trim(TakeUpTo(line, '|'));
         if (line == "leader") row.role = Role::kLeader;
         if (line == "candidate") row.role = Role::kCandidate;
@@ -50,10 +50,10 @@ std::string Reasons(const std::vector<BrokenRule>& broken) {
     return text;
 }
 
-Cluster ClusterOf(const StateTable& table) {
-    const ParsedTable parsed = ParseTable(table);
+Cluster ClusterOf(const verify::StateTable& table) {
+    const verify::ParsedTable parsed = verify::ParseTable(table);
     REQUIRE(parsed.errors.empty());
-    const auto script = ParseScript(ScriptOfTable(parsed));
+    const auto script = ParseScript(verify::ScriptOfTable(parsed));
     REQUIRE(std::holds_alternative<Script>(script));
     Cluster cluster = ExtendedCluster();
     for (const Script::Line& line : std::get<Script>(script).lines)
@@ -77,7 +77,7 @@ Cluster WithOmissions(const Cluster& original, std::mt19937_64& random, std::str
     cluster.SetRecording(false);
     const std::uint64_t kept_quarters = random() % 4;
     const auto is_omitted = [&] { return random() % 4 >= kept_quarters; };
-    for (GivenServer given : StatesOf(original)) {
+    for (GivenServer given : verify::StatesOf(original)) {
         given.stated = {.term = !is_omitted(), .vote = !is_omitted()};
         if (!given.stated.term) given.term = 0;
         if (!given.stated.vote) given.vote.reset();
@@ -109,11 +109,11 @@ void RunInPartition(Cluster& cluster, NodeId first, std::mt19937_64& random) {
 }  // namespace
 
 TEST_CASE("state table: Figure 7 gets the paper's term and votes, and its logs converge") {
-    StateTable table = Pasted(kFigure7);
+    verify::StateTable table = Pasted(kFigure7);
     CHECK(std::exchange(table.rows[0].role, Role::kFollower) == Role::kLeader);
-    CHECK(Reasons(ParseTable(table).broken_rules).empty());
+    CHECK(Reasons(verify::ParseTable(table).broken_rules).empty());
     table.rows[0].role = Role::kLeader;
-    const ParsedTable parsed = ParseTable(table);
+    const verify::ParsedTable parsed = verify::ParseTable(table);
     CHECK(Reasons(parsed.broken_rules).empty());
     CHECK(parsed.names.back() == "(f)");
     CHECK(parsed.servers[0].term == 8);
@@ -125,27 +125,29 @@ TEST_CASE("state table: Figure 7 gets the paper's term and votes, and its logs c
 }
 
 TEST_CASE("state table: names continue a series, and a candidate begins its election") {
-    StateTable table;
-    table.rows[0][TableColumn::kName] = "P1";
+    verify::StateTable table;
+    table.rows[0][verify::TableColumn::kName] = "P1";
     table.rows[2].role = Role::kCandidate;
-    CHECK(ParseTable(table).names == std::vector<std::string>{"P1", "P2", "P3", "P4", "P5"});
+    CHECK(verify::ParseTable(table).names ==
+          std::vector<std::string>{"P1", "P2", "P3", "P4", "P5"});
     Cluster cluster = ClusterOf(table);
     Do(cluster, {"run 100ms", "expect leader S3", "expect S3 term 1"});
-    table.rows[0][TableColumn::kName] = "S2";
-    table.rows[2][TableColumn::kName] = "(a)";
-    table.rows[4][TableColumn::kName] = "S3";
-    CHECK(ParseTable(table).names == std::vector<std::string>{"S2", "S4", "(a)", "(b)", "S3"});
+    table.rows[0][verify::TableColumn::kName] = "S2";
+    table.rows[2][verify::TableColumn::kName] = "(a)";
+    table.rows[4][verify::TableColumn::kName] = "S3";
+    CHECK(verify::ParseTable(table).names ==
+          std::vector<std::string>{"S2", "S4", "(a)", "(b)", "S3"});
 }
 
 TEST_CASE("state table: labeled logs begin at the first index, and can be loaded again") {
-    StateTable table = Pasted("First index: 10\nA 1:add 2:\"mov a, b\" 2:x:=3\nB 1 2\nC\n");
+    verify::StateTable table = Pasted("First index: 10\nA 1:add 2:\"mov a, b\" 2:x:=3\nB 1 2\nC\n");
     REQUIRE(table.rows.size() == 3);
     CHECK(table.first_index == "10");
     Cluster cluster = ClusterOf(table);
-    CHECK(LogCellText(cluster.server(kS2).node().log()) == "1:add 2:\"mov a, b\"");
+    CHECK(verify::LogCellText(cluster.server(kS2).node().log()) == "1:add 2:\"mov a, b\"");
     CHECK(cluster.server(kS1).node().log().last() == EntryId{2, 12});
-    CHECK(ParseTable(TableOf(cluster, {"A", "B", "C"}).value()).servers ==
-          ParseTable(table).servers);
+    CHECK(verify::ParseTable(verify::TableOf(cluster, {"A", "B", "C"}).value()).servers ==
+          verify::ParseTable(table).servers);
     Do(cluster, {"timeout S1", "run 100ms", "put x 1", "run 500ms", "crash S3", "restart S3",
                  "run 500ms", "expect state S3 x=1", "expect commit 13"});
     CHECK(cluster.server(kS3).node().log().At(12).label()->text == "x:=3");
@@ -161,13 +163,13 @@ TEST_CASE("given: only the entries that every log leaves out count as omitted") 
 }
 
 TEST_CASE("state table: an error names its cell") {
-    StateTable table = Rows({"|x|S9|500", "1"});
-    table.rows[0][TableColumn::kLog] = "1 mov 0 2:";
+    verify::StateTable table = Rows({"|x|S9|500", "1"});
+    table.rows[0][verify::TableColumn::kLog] = "1 mov 0 2:";
     table.first_index = "0";
-    table.rows[1][TableColumn::kName] = "S1";
-    const ParsedTable parsed = ParseTable(table);
+    table.rows[1][verify::TableColumn::kName] = "S1";
+    const verify::ParsedTable parsed = verify::ParseTable(table);
     std::string places;
-    for (const TableError& error : parsed.errors) {
+    for (const verify::TableError& error : parsed.errors) {
         places += error.row ? std::to_string(*error.row) + "NLTVC"[static_cast<int>(error.column)]
                             : "first";
         places += (error.entry_position ? std::to_string(*error.entry_position) : "") + " ";
@@ -202,8 +204,8 @@ TEST_CASE("state table: each impossible state names its rule, and becomes a draw
         {{"1 1|||2", "1", "1"}, "on only 1 of 3 servers"},
         {{"1 2 4|||2", "1 2", "1 2", "1", "1 3"}, "as in Figure 8"}};
     for (const auto& [lines, reason] : cases) {
-        const StateTable table = Rows(lines);
-        const std::string reasons = Reasons(ParseTable(table).broken_rules);
+        const verify::StateTable table = Rows(lines);
+        const std::string reasons = Reasons(verify::ParseTable(table).broken_rules);
         CAPTURE(reasons);
         const std::string wanted = reason;
         CHECK_MESSAGE(reasons.find(wanted) != std::string::npos, wanted);
@@ -222,7 +224,7 @@ TEST_CASE("state table: blank cells do not make a possible state impossible") {
                                               {"1:config{S1} 1|||2", "", ""}};
     for (const auto& lines : cases) {
         CAPTURE(lines.front());
-        const ParsedTable parsed = ParseTable(Rows(lines));
+        const verify::ParsedTable parsed = verify::ParseTable(Rows(lines));
         CHECK(parsed.errors.empty());
         CHECK(Reasons(parsed.broken_rules) == "");
     }

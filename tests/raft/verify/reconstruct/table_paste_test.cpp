@@ -14,9 +14,9 @@ namespace raft::sim::table_paste_test {
 namespace {
 
 // Returns "FIRST_INDEX; name|log|term|vote|commit|role; ...", without blank cells at a row's end.
-std::string TextOf(const StateTable& table) {
+std::string TextOf(const verify::StateTable& table) {
     std::string text = table.first_index;
-    for (const TableRow& row : table.rows) {
+    for (const verify::TableRow& row : table.rows) {
         std::string cells;
         for (const std::string& cell : row.cells) cells += cell + "|";
         cells += row.role == Role::kLeader ? "L" : row.role == Role::kCandidate ? "C" : "";
@@ -26,14 +26,14 @@ std::string TextOf(const StateTable& table) {
 }
 
 void CheckAccepted(const std::string& text, const std::string& wanted) {
-    const PasteResult result = ReadPastedTable(text);
+    const verify::PasteResult result = verify::ReadPastedTable(text);
     INFO(text, "\n", result.message.english());
     REQUIRE(result.table.has_value());
     CHECK(TextOf(*result.table) == wanted);
 }
 
 void CheckRefused(const std::string& text, const std::string& line, const std::string& reason) {
-    const PasteResult result = ReadPastedTable(text);
+    const verify::PasteResult result = verify::ReadPastedTable(text);
     INFO(text, "\n", result.message.english());
     CHECK_FALSE(result.table.has_value());
     CHECK(HasSubstring(result.message.english(), line));
@@ -58,7 +58,7 @@ TEST_CASE("paste: names, roles and commands") {
     CheckAccepted("leader 1 1\n(a) 1\n(b)", "leader|1 1||||L; (a)|1; (b)");
     CheckAccepted("P1|1:add|2:x=1\nP2|1|3:\"a|b,, \\\"|c: \"",
                   "P1|1:add 2:x=1; P2|1 3:\"a|b,, \\\"|c: \"");
-    CheckAccepted(kPastedTableExample, "leader|1 1 2:x=1||||L; S2|1 1; S3|1");
+    CheckAccepted(verify::kPastedTableExample, "leader|1 1 2:x=1||||L; S2|1 1; S3|1");
     // A state that breaks a rule of Raft can still be drawn.
     CheckAccepted("S1 2 1\nS2 1", "S1|2 1; S2|1");
 }
@@ -75,8 +75,8 @@ TEST_CASE("paste: a table that was copied with its answer key") {
         wanted);
     const std::string with_key = english + "\n1. Is this log possible?\nReachable.\n";
     CheckAccepted(with_key, wanted);
-    CHECK(HasSubstring(ReadPastedTable(with_key).message.english(), "left out"));
-    CHECK_FALSE(HasSubstring(ReadPastedTable(english).message.english(), "left out"));
+    CHECK(HasSubstring(verify::ReadPastedTable(with_key).message.english(), "left out"));
+    CHECK_FALSE(HasSubstring(verify::ReadPastedTable(english).message.english(), "left out"));
 }
 
 TEST_CASE("paste: a refusal names the line at fault and the reason") {
@@ -97,14 +97,15 @@ TEST_CASE("paste: a refusal names the line at fault and the reason") {
     CheckRefused("S1 1, Vote S9\nS2 1", "line 1", "No server is named");
     CheckRefused("S1 " + std::string(100, 'x') + "\nS2", "xx…”", "not an entry");
     std::string rows;
-    for (std::size_t i = 1; i <= kTableRowsMax + 1; ++i) rows += "P" + std::to_string(i) + " 1\n";
-    CheckRefused(rows, "line " + std::to_string(kTableRowsMax + 1), "at most");
+    for (std::size_t i = 1; i <= verify::kTableRowsMax + 1; ++i)
+        rows += "P" + std::to_string(i) + " 1\n";
+    CheckRefused(rows, "line " + std::to_string(verify::kTableRowsMax + 1), "at most");
 }
 
 TEST_CASE("paste: one line without tabs is the text of a cell") {
     for (const char* const cell : {"", "1 1 1 4 4 5\n", "1:\"a|b\" 2", "Server 1", "[1, 2]"})
-        CHECK_FALSE(IsPastedTable(cell));
-    for (const char* const table : {"S1 1\nS2 1", "S1\t1\t2"}) CHECK(IsPastedTable(table));
+        CHECK_FALSE(verify::IsPastedTable(cell));
+    for (const char* const table : {"S1 1\nS2 1", "S1\t1\t2"}) CHECK(verify::IsPastedTable(table));
 }
 
 TEST_CASE("paste: any text is refused, or gives a table without errors") {
@@ -117,9 +118,9 @@ TEST_CASE("paste: any text is refused, or gives a table without errors") {
         for (auto count = random() % 12; count > 0; --count)
             text += kPieces[random() % std::size(kPieces)];
         CAPTURE(text);
-        const PasteResult result = ReadPastedTable(text);
+        const verify::PasteResult result = verify::ReadPastedTable(text);
         CHECK_FALSE(result.message.empty());
-        if (result.table) CHECK(ParseTable(*result.table).errors.empty());
+        if (result.table) CHECK(verify::ParseTable(*result.table).errors.empty());
     }
 }
 

@@ -566,7 +566,7 @@ TEST_CASE("logs: a retry that its session recognizes is marked and told as skipp
     CHECK(screen.ShowsText("struck out: skipped"));
     std::string story;
     for (const auto& event : screen.recent_events.major_events())
-        story += Describe(event).text + "\n";
+        story += raft::explain::Describe(event).text + "\n";
     CHECK(story.find("S3 skipped entry 3 as a duplicate: it repeats serial number 1") !=
           story.npos);
     CHECK(story.find("succeeded: S1 skipped entry 3 as a duplicate") != story.npos);
