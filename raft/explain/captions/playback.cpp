@@ -75,8 +75,8 @@ constexpr Micros kFollowedFlight = 800 * kMillisecond;      // The round after a
 constexpr Micros kRoutineFlight = 300 * kMillisecond;       // Any other message.
 constexpr Micros kHeartbeatPeriod = 800 * kMillisecond;     // Not counting the flights.
 constexpr Micros kLeaderlessTimeout = 1500 * kMillisecond;  // The minimum election timeout.
-constexpr Micros kSlowestTimeout = 10 * kSecond;  // The same, however frequent heartbeats are.
-constexpr Micros kLongestSilence = 2 * kSecond;   // From one event to the next.
+constexpr Micros kSlowestTimeout = 10 * kSecond;            // The most that it takes with a leader.
+constexpr Micros kLongestSilence = 2 * kSecond;             // From one event to the next.
 
 // After so many rounds of one pattern, as in endless elections, further ones pass like idle time.
 constexpr int kRepeatsMax = 8;
@@ -94,7 +94,7 @@ Micros MeanLatency(const Cluster& cluster) {
 
 // The latency of the fastest messages that are moving; 0 if there are none.
 Micros LatencyInFlight(const Cluster& cluster) {
-    // This runs for every event. Nobody follows one message among so many.
+    // This runs for every event, so skip the search if there are too many messages to follow.
     constexpr std::size_t kExaminedMax = 200;
     if (cluster.network().size() > kExaminedMax && IsUnderLoad(cluster))
         return MeanLatency(cluster);
@@ -161,7 +161,7 @@ Speed TypicalAutoSpeed(const Cluster& cluster) {
 
 void Pacer::BeginFrame(Micros real_time) {
     RAFT_CHECK(real_time >= 0);
-    // A frame that ends at a caption leaves time over. A slow machine must not pile it up.
+    // A frame that ends at a caption leaves time unspent. Cap it, or a slow machine accumulates it.
     real_time_budget_ = std::min(real_time_budget_, kSecond / 2) + real_time;
 }
 
@@ -237,7 +237,7 @@ bool Pacer::TellRound(const Source& source) {
         reading_time = repeats == 0 ? ReadingTime(*step) : ReadingTime(*step) * 3 / 5;
         caption_ = std::move(step);
     } else {
-        // The situation must not flash up between two captions.
+        // Keep the step's caption, so that the state's does not flash up between two steps.
         const bool stays =
             caption_ && (IsUnderLoad(cluster) ? real_caption_left_ > 0
                                               : ForecastStep(cluster, StepSize::kRound).has_change);

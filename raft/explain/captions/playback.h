@@ -60,14 +60,14 @@ class Playback {
 // The real time needed to read `text`.
 [[nodiscard]] Micros ReadingTime(const LocalizedText& text);
 
-// The same for the sentence of a step, which the picture helps to understand.
+// The real time needed to read the sentence of a step; shorter, because the picture helps.
 [[nodiscard]] Micros ReadingTime(const StepCaption& step);
 
 // Returns the caption of the latest round.
 using DescribeRound = std::function<StepCaption()>;
 
-// Returns the caption of the latest round of `cluster` if Play tells it. It does not tell an idle
-// round, nor one that only serves generated load.
+// Returns the caption that Play shows for the latest round of `cluster`, or nullopt if that round
+// is idle or only serves generated load.
 [[nodiscard]] std::optional<StepCaption> RoundToTell(const Cluster& cluster,
                                                      const FindEvent& find_event,
                                                      const DescribeRound& describe);
@@ -90,7 +90,8 @@ class Pacer {
         FindEvent find_event{};
         DescribeRound describe{};
     };
-    // The next move; see `ScriptRunner::NextMoveDue` and `ScriptRunner::NextCommand`.
+    // The script line or simulator event that comes next; see `ScriptRunner::NextMoveDue` and
+    // `ScriptRunner::NextCommand`.
     struct NextMove {
         std::optional<Micros> due{};
         const Command* command = nullptr;
@@ -110,7 +111,7 @@ class Pacer {
     // Call while playback is paused. It then resumes at once, because the caption has been read.
     void OnPaused();
 
-    // The caption to show, or null for the situation.
+    // The caption of the latest step, or null if the caption of the current state is to be shown.
     [[nodiscard]] const StepCaption* caption() const { return caption_ ? &*caption_ : nullptr; }
 
   private:
@@ -127,10 +128,10 @@ class Pacer {
 
     // Returns whether a round has ended since the last call.
     bool TakeEndOfRound(const History& history, const Command* next_command);
-    // Sets the time for the round that has ended. Returns whether there is a new text.
+    // Sets the caption and the pause for the round that has ended. Returns whether the text is new.
     bool TellRound(const Source& source);
-    // Counts the latest round as one of `pattern`, and returns how many came before it in the
-    // current burst of activity. `rank` is that of its main event.
+    // Counts the latest round under `pattern` (see `StepCaption`), and returns how many such rounds
+    // preceded it in the current burst of activity. `rank` is the rank of the caption's event.
     int CountRepeats(const Cluster& cluster, std::size_t pattern, int rank);
     // Takes at most `real_time` from the budget, and returns how much it took.
     Micros Spend(Micros real_time);
@@ -143,13 +144,13 @@ class Pacer {
     bool was_paused_ = false;
 
     std::optional<StepCaption> caption_{};
-    Micros real_caption_left_ = 0;    // Until the situation may replace `caption_`.
+    Micros real_caption_left_ = 0;    // Until the state's caption may replace `caption_`.
     Micros real_hold_left_ = 0;       // Until the clock moves again.
     Micros real_animation_left_ = 0;  // Real time that must pass before `animation_end_time_`.
     Micros animation_end_time_ = 0;
 
     std::map<std::size_t, int> repeat_counts_{};  // By pattern.
-    Micros last_counted_time_ = 0;                // Of the latest round among them.
+    Micros last_counted_time_ = 0;                // The time of the latest counted round.
 };
 
 // ---- Speed presets, in virtual seconds per real second ----

@@ -22,8 +22,7 @@ LocalizedText ShortNameOfEntry(const Log& log, Index index, bool hides_commands)
 }
 
 // Names the first entry that `leader` cannot commit for lack of a majority; empty if there is none.
-// A voter that it no longer reaches counts as far as it has the log, because its reply may be on
-// its way.
+// An unreachable voter counts for the entries that it has, because its reply may be in flight.
 LocalizedText StrandedEntry(const Simulation& sim, const Node& leader, bool hides_commands) {
     const BugSet& bugs = leader.options().bugs;
     if (bugs.ChangesCommitQuorum() || bugs.Has(Bug::kMatchOwnLog, Bug::kMatchWhenSent)) return {};
@@ -39,7 +38,7 @@ LocalizedText StrandedEntry(const Simulation& sim, const Node& leader, bool hide
                                : LocalizedText();
 }
 
-// Returns the sentence for a fault that delays a leader with a majority; empty if it is none.
+// Returns the sentence for a fault that delays a leader with a majority; empty for other causes.
 MsgId DelayedCommitSentence(StallCause cause) {
     switch (cause) {
         case StallCause::kLeaderDisk:

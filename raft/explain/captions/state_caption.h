@@ -1,4 +1,4 @@
-// States the situation of a cluster: who leads, and what keeps it from electing or committing.
+// The caption of the current state: who leads, and what blocks an election or a commit.
 #pragma once
 
 #include "raft/base/i18n.h"

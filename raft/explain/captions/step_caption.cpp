@@ -1,4 +1,4 @@
-// Collects the facts of a step, merges them, and chooses those that its caption tells.
+// Collects the facts of a step, merges them, and chooses those that its caption mentions.
 #include "raft/explain/captions/step_caption.h"
 
 #include <algorithm>
@@ -43,7 +43,8 @@ void CompleteFromState(Fact& fact, const Cluster& cluster) {
     if (!cluster.Has(fact.server())) return;
     const Server& server = cluster.server(fact.server());
     const Log& log = server.node().log();
-    // A milestone omits what an earlier leader had committed, but this leader did not know that.
+    // A milestone omits entries that an earlier leader had committed. The caption includes them,
+    // because this leader's commitIndex has only now passed them.
     if (auto* const committed = fact.As<facts::Committed>();
         committed != nullptr && committed->commit.from + 1 < fact.first_index) {
         fact.first_index = committed->commit.from + 1;
@@ -79,15 +80,15 @@ void CompleteFromState(Fact& fact, const Cluster& cluster) {
     }
 }
 
-// A milestone knows more than the plain fact of its event, and replaces it.
+// Returns the facts of `events`. A milestone has more detail than a plain fact, and replaces it.
 StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
                        std::span<const Fact> milestones) {
     StepFacts found;
     std::set<EventId> told;
     for (auto one = std::ranges::upper_bound(milestones, events.after, {}, &Fact::event);
          one != milestones.end() && one->event <= events.last; ++one) {
-        // The milestone of repeated candidacies stands for later ones too. That of a catch-up
-        // would not merge with the plain facts of other followers.
+        // Skip milestones that do not fit a step: a candidacy may represent later ones too, and a
+        // catch-up would not merge with the plain facts of other followers.
         if (one->Is<facts::VoteSplit, facts::Campaigned, facts::Replicated, facts::Omitted>())
             continue;
         found.push_back(*one);
@@ -104,8 +105,8 @@ StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
             std::holds_alternative<CommandEvent>(event->body) && EventRank(*event) == 0;
         if (is_setup || told.contains(id)) continue;
         std::optional<Fact> fact = PlainFactOf(*event, append);
-        // A write that begins and ends within the step was never seen to be under way. One that
-        // takes no time has the cause of its input, which may be older than the step.
+        // Omit a disk write that begins and ends within the step, since no picture showed it
+        // pending. An instant write has the cause of its input, which may precede the step.
         const bool began_here = event->cause > events.after || inputs.contains(event->cause);
         if (fact && !(fact->Is<facts::Saved>() && began_here)) found.push_back(*std::move(fact));
     }
@@ -113,8 +114,8 @@ StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
     return found;
 }
 
-// The outcome is certain once the last vote is cast, but the tie shows only when the candidates
-// have counted them.
+// Adds a split vote to the step in which the candidates have counted all votes. Its milestone is
+// earlier, when the last vote is cast, but the picture does not show the tie until now.
 void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& cluster,
                   std::span<const Fact> milestones) {
     const std::span past(milestones.begin(),
@@ -162,7 +163,7 @@ void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& clus
 
 // ---- Merging ----
 
-// Returns whether `later` continues what one server did in `fact`, and has been added to it.
+// Merges `later` into `fact` if it continues the same server's activity. Returns whether it did.
 bool MergeSequel(Fact& fact, const Fact& later) {
     if (fact.body.index() != later.body.index() || fact.peer != later.peer ||
         fact.term != later.term)
@@ -193,7 +194,7 @@ bool MergeSequel(Fact& fact, const Fact& later) {
     return true;
 }
 
-// A follower applies what it has learned to be committed.
+// Merges a follower's learning of a commit with its applying of the same entries.
 bool MergeApply(Fact& fact, const Fact& later) {
     auto* const learned = fact.As<facts::CommitLearned>();
     if (learned == nullptr || !later.Is<facts::Applied>() || fact.has_changed_rules ||
@@ -214,7 +215,7 @@ bool MergeRivalVotes(Fact& fact, const Fact& later) {
     return true;
 }
 
-// Offers each fact to the earlier ones, and removes it if one takes it.
+// Tries to `merge` each fact into an earlier one, and removes it if that succeeds.
 void MergeEach(StepFacts& step, bool (*merge)(Fact& fact, const Fact& later)) {
     StepFacts merged;
     for (Fact& later : step) {
@@ -241,7 +242,7 @@ bool IsWinOf(NodeId candidate, const Fact& fact) {
 bool IsReportImpliedBy(const Event& event, const Fact& other) {
     // The report of a vote that was not counted has a tally, which the win has made obsolete.
     if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
-    // The sending of a write only adds its receiver, which the action may have named.
+    // The event of sending a write adds only its receiver, which the action may already name.
     const auto* const request = std::get_if<RequestEvent>(&event.body);
     const auto* const action = other.As<facts::Requested>();
     const auto* const write = action ? action->command.As<ClientCommand>() : nullptr;
@@ -249,13 +250,13 @@ bool IsReportImpliedBy(const Event& event, const Fact& other) {
            !request->is_implicit_registration && write->to == event.server;
 }
 
-// Whether a reader who is told `other` also knows `fact`. Each is still about one server.
+// Whether `other` makes `fact` redundant. Neither has been merged yet, so each is about one server.
 bool IsImpliedBy(const Fact& fact, const Fact& other) {
     using namespace facts;
     if (const auto* const message = fact.As<Messaged>()) {
         if (other.Is<Messaged>()) {
-            // Of a lost message, the loss is told. Otherwise, it is the sending of a request, and
-            // the arrival of a reply.
+            // Keep one fact per message: its loss if it was lost, and otherwise the sending of a
+            // request or the arrival of a reply.
             const bool tells_end = IsReply(message->type) || IsMessage(other, MessageFate::kLost);
             return fact.peer == other.peer && fact.servers == other.servers &&
                    message->type == other.As<Messaged>()->type &&
@@ -275,10 +276,10 @@ bool IsImpliedBy(const Fact& fact, const Fact& other) {
     if (fact.Is<VotesArrived>()) return IsWinOf(fact.peer, other);
     if (const auto* const report = fact.As<Reported>())
         return IsReportImpliedBy(*report->event, other);
-    // That reply has ended the candidacy itself.
+    // The reply was not late: its higher term is what ended the candidacy.
     if (fact.Is<VotesCameLate>()) return other.Is<TermAdopted>() && other.cause == fact.cause;
     if (const auto* const acknowledged = fact.As<Acknowledged>()) {
-        // It answers an earlier request, and would be taken for the answer to this one.
+        // This acknowledges an earlier request, and would be mistaken for the reply to `other`.
         if (other.Is<Replicated>())
             return other.servers == fact.servers && other.last_index > acknowledged->match_index;
         return other.Is<Committed>() && other.server() == fact.peer &&
@@ -290,7 +291,7 @@ bool IsImpliedBy(const Fact& fact, const Fact& other) {
                fact.entries.size() == 1 && other.entries == fact.entries &&
                fact.entries.front().content.command() == nullptr;
     }
-    // An action that does by hand what otherwise happens by itself is told by its effect.
+    // A manual action, such as delivering a message, is described by its effect alone.
     const auto* const action = fact.As<Acted>();
     return action != nullptr && !action->effect && &fact != &other &&
            DescribeAction(action->command).as_milestone == AsMilestone::kOmitted;
@@ -311,7 +312,7 @@ void RemoveImplied(StepFacts& step) {
 enum class Weight : std::uint8_t {
     kTraffic,  // Heartbeats, replies and losses, which change nothing.
     kAside,
-    kSending,  // Of entries or a snapshot, to a server that they can reach.
+    kSending,  // Entries or a snapshot were sent to a reachable server.
     kCount,
     kAnswer,
     kLearnedCommit,
@@ -331,7 +332,7 @@ enum class Weight : std::uint8_t {
 Weight WeightOfReport(const Event& event) {
     const auto* const read = NodeEventAs<ReadJudged>(event);
     if (read != nullptr && read->reason == ReadReason::kConfirmed) return Weight::kDecision;
-    // It outweighs the crash that comes with it, whose reason is that the disk keeps its contents.
+    // A wipe must outweigh its crash, whose text would say that the disk keeps its contents.
     const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body);
     if (lifecycle != nullptr && lifecycle->change == LifecycleChange::kWiped)
         return Weight::kFailure;
@@ -476,7 +477,7 @@ MsgId DescribeNewConfiguration(const Node& node, const Fact& fact) {
                : _("A configuration applies at once, before it is committed.");
 }
 
-// Returns what follows the count of a leader's commit; may be empty.
+// Returns the sentence that follows the replica count of a leader's commit; may be empty.
 MsgId DescribeCommitInState(const Fact& commit, const Simulation& sim) {
     const Node& leader = sim.servers[commit.server()].node();
     if (leader.log().TermAt(commit.first_index).value_or(commit.term) < commit.term)
@@ -546,13 +547,13 @@ LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const
     return better.empty() ? reason : better;
 }
 
-// Returns the small line: the reason and the explanation of `main`, and then `others` in order of
-// time. REQUIRES: `others` are in order of weight.
+// Returns `StepCaption::details`: the reason and the explanation of `main`, and then `others` in
+// order of time. REQUIRES: `others` are in descending order of weight.
 LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, const Simulation& sim,
                         bool is_cut) {
-    // In characters of English. The same facts are told in every language.
+    // Measured in English characters, so that every language mentions the same facts.
     constexpr std::size_t kLengthMax = 200;
-    // What may be left out is worth only a shorter line.
+    // Optional facts are added only up to this shorter length.
     constexpr std::size_t kLengthWithAsidesMax = 160;
     std::size_t length = main.explanation.english().size();
     const auto fits = [&](const LocalizedText& text, std::size_t limit) {
@@ -565,14 +566,14 @@ LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, cons
         for (const Fact& other : others) {
             if (MustBeTold(other, sim) != are_required) continue;
             LocalizedText sentence = DescribeFact(other).sentence;
-            // To tell only some of the leader's requests would suggest that it sent no others.
+            // Listing only some of the leader's requests would suggest that it sent no others.
             if (!fits(sentence, WeightOf(other, sim) == Weight::kSending ? kLengthMax : limit))
                 return false;
             sentences.emplace(other.event, std::move(sentence));
         }
         return true;
     };
-    // The other changes have the first claim to the room, although the reason is read first.
+    // Required facts get room before the reason does, although the reason is shown first.
     const bool is_complete = add_all(true, kLengthMax) && !is_cut;
     LocalizedText text = main.explanation;
     if (is_complete) {
@@ -583,7 +584,8 @@ LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, cons
     return is_complete ? text : JoinSentences(text, _("More happened in this step."));
 }
 
-// A leader that has just sent entries to every follower skips its heartbeat.
+// Counts the heartbeat timers that sent a message. A leader that has just sent entries to every
+// follower skips its heartbeat.
 int CountHeartbeats(const StepEvents& events, const FindEvent& find_event) {
     int count = 0;
     EventId timer_event = 0;
@@ -638,7 +640,7 @@ LocalizedText DescribeRunningTimers(const StepFacts& step, const Simulation& sim
 
 LocalizedText StepCaption::ElapsedText() const {
     if (elapsed == 0 && heartbeat_count == 0) return {};
-    // `DurationText` truncates to this, and time has passed.
+    // `DurationText` truncates to this resolution, and a nonzero time must not be shown as 0.
     constexpr Micros kResolution = 100;
     const std::string time = DurationText(elapsed == 0 ? 0 : std::max(elapsed, kResolution));
     return FormatText(heartbeat_count == 0   ? _("+{time}")

@@ -16,14 +16,14 @@ namespace raft::explain {
 struct Fact;
 
 struct StepCaption {
-    // The main change, in one sentence. It is empty if the step has nothing to tell, as before the
-    // run or after an idle leader's heartbeat; `DescribeState` then takes its place.
+    // The main change, in one sentence. It is empty if the step has nothing to report, as before
+    // the run or after an idle leader's heartbeat; `DescribeState` then takes its place.
     LocalizedText sentence{};
     // The reason and the other changes, in about two lines. If it leaves out a change, it says so.
     LocalizedText details{};
     // An event of the input that made the main change, or 0 if there is none.
     EventId event = 0;
-    // Equal for sentences that differ only in names and numbers, and so are read at a glance.
+    // Equal for sentences of the same kind of fact. Playback gives repeats less reading time.
     std::size_t pattern = 0;
     bool is_idle = true;  // Only heartbeats, replies and lost messages have moved.
     Micros elapsed = 0;   // Since the end of the previous step.
@@ -33,7 +33,7 @@ struct StepCaption {
     [[nodiscard]] LocalizedText ElapsedText() const;
 };
 
-// Says that the reader's picture shows no commands, as in a what-if on a slide that hides them.
+// Indicates that the picture hides the commands of entries, as some slides do.
 struct HiddenCommands {
     RequestId last_setup_request = 0;  // The requests up to this one only prepared the picture.
 
@@ -43,20 +43,20 @@ struct HiddenCommands {
 // Makes `fact` refer to its entries by index. A fact that introduces a command keeps the name.
 void NameEntriesByIndex(Fact& fact);
 
-// Returns the merged facts of the latest round or input of `cluster`, as far as that has run, with
-// the main change first. `milestones` are those of its `FactLog`; any after the cluster's last
-// event are ignored. Without them, the result lacks only what no single event shows.
+// Returns the merged facts of the latest round or input of `cluster`, as far as it has run, with
+// the main change first. `milestones` are from the run's `FactLog`; any after the cluster's last
+// event are ignored. If they are empty, the result lacks the facts that depend on several events.
 [[nodiscard]] std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size,
                                             const FindEvent& find_event,
                                             std::span<const Fact> milestones);
 
-// Words the same facts. It costs about as much as simulating the step, so a view should keep it.
+// Describes the `FactsOfStep`. It costs about as much as simulating the step, so cache the result.
 [[nodiscard]] StepCaption DescribeStep(const Cluster& cluster, StepSize size,
                                        const FindEvent& find_event,
                                        std::span<const Fact> milestones,
                                        std::optional<HiddenCommands> hidden = {});
 
-// Returns the script's text if that is what the latest input has shown; otherwise an empty text.
+// Returns the text of the script's `say` if that was the latest input; otherwise an empty text.
 [[nodiscard]] LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event);
 
 }  // namespace raft::explain

@@ -617,7 +617,7 @@ LocalizedText DescribeCause(const Diagnosis& diagnosis) {
                    ? _("none of {voters} was running")
                    : _("only 1 of {voters} was running, and a majority is {needed}");
     }
-    // A leader need not be in the half of a joint configuration that it lacks.
+    // The leader may not belong to the half of a joint configuration in which it lacks a majority.
     if (diagnosis.cause == StallCause::kMinority && diagnosis.counted_voters != CountedVoters::kAll)
         text = _("it could count on only {count} of {voters}, and a majority is {needed}");
     const MsgId voters = diagnosis.counted_voters == CountedVoters::kOld   ? _("the old voters")

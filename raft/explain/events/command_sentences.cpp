@@ -57,7 +57,7 @@ LocalizedText MessageInWords(const MessageFilter& filter) {
                       {{"message", kind}, {"from", from}, {"to", to}});
 }
 
-// The event of a single message then names its sender and receiver.
+// If one message is selected, its event replaces this sentence, and names the sender and receiver.
 ActionDescription DescribeSelection(const MessageSelector& selector, const LocalizedText& fate) {
     const bool is_all = !selector.id && selector.match_choice == MessageSelector::Which::kAll;
     return {FormatText(is_all ? _("Every {message} was {fate}.") : _("One {message} was {fate}."),

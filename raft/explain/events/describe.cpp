@@ -63,7 +63,7 @@ EventDescription EventFormatter::Say(const DescriptionTemplate& description,
                             .tone = description.tone};
     if (event_.bugs.empty()) return result;
     for (const Bug bug : event_.bugs.List()) {
-        // Without a caption, only the usual sentence can tell whether the bug made a difference.
+        // A bug without a `BugSpec::caption` is blamed only if the usual tone is `kBad`.
         const BugSpec& spec = sim::SpecOf(bug);
         if ((spec.caption.empty() && description.tone != Tone::kBad) || !ActsIn(bug, event_))
             continue;

@@ -1,5 +1,5 @@
 // Describes simulation events in words, with the Raft rule behind each, and classifies them for
-// display. The text of each verdict comes from its row in raft/sim/verdicts/.
+// display. The text of each verdict comes from its row in raft/explain/verdicts/.
 #pragma once
 
 #include <concepts>
@@ -170,9 +170,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent&
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event);
 
-// How the milestones of a run list an action.
+// Whether and how an action appears among the milestones.
 enum class AsMilestone : std::uint8_t {
-    kOmitted,  // It does by hand what otherwise happens by itself, or has no effect yet.
+    kOmitted,  // Not listed: it replaces an automatic step, or has no effect yet.
     kPlain,
     kFault,
     kUntilEffect,  // The event of its immediate effect, if there is one, replaces its sentence.

@@ -1,4 +1,4 @@
-// Ranks events, and finds the moments among them.
+// Ranks events, and finds the notable events and the top event of an input.
 
 #include "raft/explain/events/event_rank.h"
 
@@ -13,7 +13,7 @@ namespace raft::explain {
 
 namespace {
 
-// Bounds a backward search, for clusters that emit many events but no moments.
+// Bounds a backward search, for clusters that emit many events but no notable ones.
 constexpr EventId kSearchMax = 20'000;
 constexpr EventId kSearchMaxUnderLoad = 1000;
 

@@ -1,5 +1,6 @@
-// Moments: the events that matter to someone who watches a cluster, such as a timeout, a vote or a
-// commit. A lesson's page, a slide and a figure mark the latest one. They are computed from the
+// Ranks events by how much they matter to someone who watches a cluster. A notable event, such as a
+// timeout, a vote or a commit, has a rank above 0; the top event of an input is its highest-ranked
+// one. A lesson's page, a slide and a figure mark the latest top event. Ranks are computed from the
 // events alone, so they do not depend on how a position was reached.
 #pragma once
 
@@ -33,27 +34,26 @@ using FindEvent = std::function<const Event*(EventId)>;
 // leader or of members, a commit decision, a reply to a client, a snapshot or a violation.
 [[nodiscard]] bool IsMainEvent(const Event& event, bool under_load);
 
-// Returns the latest moment among the events (`after_event`, `last_event`] that happened at `since`
-// or later, or 0. Of the notable events that one input (a message, a timer or a command) causes,
-// only the one with the highest rank is a moment.
+// Finds the latest notable event in (`after_event`, `last_event`] that happened at `since` or
+// later, and returns the top event of its input. Returns 0 if there is none in that range.
 [[nodiscard]] EventId LastNotableEvent(const FindEvent& find_event, EventId after_event,
                                        EventId last_event, Micros since, bool under_load = false);
 
-// Returns the latest moment of the latest round of `cluster` that playback shows, or 0.
+// Returns `LastNotableEvent` for the latest round of `cluster`.
 [[nodiscard]] EventId LastNotableEventOfRound(const FindEvent& find_event, const Cluster& cluster);
 
-// Returns the moment of the input that emitted `event`, or `event` itself if that input has none.
-// No event after `last_event` is examined. REQUIRES: `find_event` finds `event`.
+// Returns the top event of the input that emitted `event`, or `event` itself if that input has no
+// notable event. No event after `last_event` is examined. REQUIRES: `find_event` finds `event`.
 [[nodiscard]] EventId TopEventOfInput(const FindEvent& find_event, EventId event,
                                       EventId last_event);
 
-// For how long a moment stays in focus: about two heartbeat intervals, or an election timeout while
-// there is no leader.
+// For how long a notable event stays in focus: about two heartbeat intervals, or an election
+// timeout while there is no leader.
 [[nodiscard]] Micros FocusDuration(const Cluster& cluster);
 
-// Returns the event to describe at the current position of `cluster`: its latest moment, or 0 if
-// that is older than `FocusDuration`. If `paused` at the very time at which an idle leader sent
-// heartbeats, returns the event of its heartbeat timer instead of 0.
+// Returns the event to describe at the current position of `cluster`: the `LastNotableEvent` within
+// `FocusDuration`, or 0. If `paused` at the very time at which an idle leader sent heartbeats,
+// returns the event of its heartbeat timer instead of 0.
 [[nodiscard]] EventId FocusOf(const FindEvent& find_event, const Cluster& cluster, bool paused);
 
 }  // namespace raft::explain

@@ -15,7 +15,7 @@ namespace {
 // `position` is an index into `events`, and is moved to where the search has ended.
 const Event* FindIn(const std::deque<Event>& events, EventId id, std::size_t& position) {
     if (events.empty() || id < events.front().id || id > events.back().id) return nullptr;
-    // Every frame walks through the latest events, so a search usually ends beside the last one.
+    // Every frame walks through the latest events, so a search usually ends near the previous one.
     auto found =
         events.begin() + static_cast<std::ptrdiff_t>(std::min(position, events.size() - 1));
     if (found != events.begin() && std::prev(found)->id >= id) --found;

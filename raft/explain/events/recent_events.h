@@ -94,7 +94,7 @@ class RecentEvents {
 
     std::deque<Event> major_events_{};  // By ascending id.
     std::deque<Event> minor_events_{};  // Minor events, by ascending id.
-    // Where `Find` has last ended in each of them. Any value gives the right result.
+    // Where `Find` last ended in each deque. Only a hint: any value gives the right result.
     mutable std::size_t major_position_ = 0;
     mutable std::size_t minor_position_ = 0;
     std::deque<LostMessage> lost_messages_{};

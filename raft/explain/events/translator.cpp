@@ -222,8 +222,8 @@ const std::string* CustomName(std::string_view word, const std::vector<std::stri
     return &(*names)[*number - 1];
 }
 
-// Returns the length of the quoted text at the start of `text`, or 0. A quotation mark that a word
-// follows opens an inner quotation.
+// Returns the length of the quoted text at the start of `text`, or 0. A quotation mark directly
+// before a word opens a nested quotation.
 std::size_t QuotedAtFront(std::string_view text) {
     constexpr std::string_view kOpening = "“";
     constexpr std::string_view kClosing = "”";
@@ -270,7 +270,7 @@ std::string WithNamedArguments(std::string line, const std::vector<std::string>&
         if (name == nullptr || IsIdWithSuffix(*name, id)) continue;
         const std::optional<Command> command = ParseWithNames(line, names);
         if (!command) break;
-        // A word is a server argument if the name means the same in its place.
+        // The id is a server argument if the line parses to the same command with the name instead.
         for (const std::string& word : {*name, Quote(*name)}) {
             std::string renamed = std::string(line).replace(at, length, word);
             if (ParseWithNames(renamed, names) != command) continue;

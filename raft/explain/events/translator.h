@@ -45,7 +45,7 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 [[nodiscard]] LocalizedText JoinWithAnd(const std::vector<LocalizedText>& items);
 // Returns "S1, S2 and S4", or "S1 to S6". REQUIRES: `servers` is sorted.
 [[nodiscard]] LocalizedText ListOfServers(const std::vector<NodeId>& servers);
-// Likewise, but never as a range, which would mean nothing with the names of a pasted table.
+// Like `ListOfServers`, but never a range, which makes no sense once servers have custom names.
 [[nodiscard]] LocalizedText NamesOfServers(const std::vector<NodeId>& servers);
 // Returns a configuration as every text and picture writes it: "{S1 S2 S3}", "{S1 S2} → {S2 S3}" if
 // it is joint, or "{S1 S2} + learner S3".

@@ -135,7 +135,7 @@ struct FactReader {
         using enum ProgressReason;
         if (progress.reason == kBackedOff)
             return Concerning(progress.follower, facts::BackedOff{progress.next_index});
-        // The first reply to a leader with an empty log tells it nothing new.
+        // An acknowledgement of an empty log gives the leader no new information.
         if ((progress.reason == kAccepted || progress.reason == kInstalled) &&
             progress.match_index > 0)
             return Concerning(progress.follower, facts::Acknowledged{progress.match_index});

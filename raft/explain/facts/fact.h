@@ -1,9 +1,9 @@
 // Facts: what has happened in a run, as data. They are merged and selected first, and worded last,
 // so that no decision depends on a text. The caption of a step, the Events tab and the summary all
-// tell facts, with the sentences of `DescribeFact`.
+// describe facts with the sentences of `DescribeFact`.
 //
 // `PlainFactOf` reads a fact from one event. `FactLog` (fact_log.h) follows a whole run, and adds
-// what takes several events to know.
+// the facts that depend on several events. A "changed rule" is an injected bug.
 #pragma once
 
 #include <cstdint>
@@ -35,7 +35,7 @@ struct NamedEntry {
 // Returns "entry 3" or "entries 3 to 5".
 [[nodiscard]] LocalizedText EntriesByIndex(Index first, Index last);
 
-// A sentence names at most this many entries. Of more, it gives the indexes or the number.
+// A sentence names at most this many entries. For more, it gives their indexes or their number.
 constexpr std::size_t kNamedEntriesMax = 3;
 
 // What a fact says about a client's read or write.
@@ -47,8 +47,8 @@ struct ClientOperation {
     bool has_lost_reply = false;
 };
 
-// The kinds of fact. The comments use the fields of `Fact`. Two facts of a kind that can be
-// compared become one if they differ only in `servers`; see `MergeServers`.
+// The kinds of fact. Their comments refer to the fields of `Fact`. Two facts of a kind that has
+// `operator==` can be merged if they differ only in `servers`; see `MergeServers`.
 namespace facts {
 
 // ---- Actions of the user or the script ----
@@ -61,27 +61,27 @@ struct Acted {
         kHold,          // Some messages were held or released.
         kMessageFault,  // Messages were dropped or duplicated.
         kCut,
-        kHeal,  // Of the whole network.
+        kHeal,  // The whole network was healed.
     };
     Kind kind = Kind::kOther;
     Command command{};
-    std::shared_ptr<const Event> effect{};        // If set, it is told in place of the command.
-    std::set<std::pair<NodeId, NodeId>> links{};  // Those that one gesture has cut.
+    std::shared_ptr<const Event> effect{};        // If set, described instead of the command.
+    std::set<std::pair<NodeId, NodeId>> links{};  // The links cut at once, as by one drag.
 };
-// `client` was told to read, or to write `entries`, whose index is 0. `servers` may name where.
+// `client` was asked to read, or to write `entries` (with index 0). `servers` may name the target.
 struct Requested {
     Command command{};
     ClientId client{};
 };
-// The range of entries is what had not been saved.
+// [`first_index`, `last_index`] are the entries that had not reached the disk.
 struct Crashed {
     LifecycleEvent how{};
 };
-// `entries` are those that it no longer had.
+// `entries` are those that the server lost in the crash.
 struct Restarted {
     bool includes_crash = false;
     Term saved_term = 0;
-    Term forgotten_term = 0;  // The higher term that it had been in, or 0.
+    Term forgotten_term = 0;  // Its term before the crash, if above `saved_term`; otherwise 0.
     Term forgotten_vote_term = 0;
     NodeId forgotten_vote{};
 };
@@ -91,18 +91,18 @@ struct Restarted {
 struct Campaigned {
     RoleReason reason = RoleReason::kElectionTimeout;
     bool is_pre_vote = false;
-    bool is_repetition = false;  // It stands for all further attempts.
+    bool is_repetition = false;  // This fact also represents all further attempts.
     bool operator==(const Campaigned&) const = default;
 };
 // `entries` are those that the candidate lacked.
 struct Voted {
     bool is_pre_vote = false;
-    bool is_log_behind = false;  // The candidate's; only a changed rule allows that.
+    bool is_log_behind = false;  // The candidate's log was behind; needs a changed rule.
     NodeId first_choice{};       // Set for a second vote in one term.
     // The last terms of the two logs, if they explain why `entries` did not prevent the vote.
     Term candidate_last_term = 0;
     Term own_last_term = 0;
-    // A merged fact: other servers voted for another candidate of the term.
+    // Set by merging: `rival_voters` voted for `rival`, another candidate of the same term.
     std::vector<NodeId> rival_voters{};
     NodeId rival{};
     bool operator==(const Voted&) const = default;
@@ -115,9 +115,9 @@ struct VoteDenied {
     EntryId own_last{};
     bool operator==(const VoteDenied&) const = default;
 };
-// Replies reached the candidate `peer`. Those of `servers` were votes.
+// Replies reached the candidate `peer`. `servers` granted their votes.
 struct VotesArrived {
-    VoteCounted tally{};  // After the last of them.
+    VoteCounted tally{};  // The count after the last reply.
     std::vector<NodeId> denied_by{};
 };
 // Replies of `servers` reached `peer` when it was no longer a candidate.
@@ -137,9 +137,9 @@ struct Elected {
     RoleChanged change{};
     std::vector<NodeId> voters{};         // Empty if unknown.
     std::vector<NodeId> miscounted{};     // Those of `voters` that had sent no vote.
-    std::vector<NodeId> other_leaders{};  // That had not stepped down.
+    std::vector<NodeId> other_leaders{};  // Other servers that still acted as leaders.
 };
-// Of a leader. If `peer` is set, that server had reached `term` by one election after another.
+// A leader stepped down. If `peer` is set, that server had reached `term` by repeated elections.
 struct SteppedDown {
     RoleChanged change{};
 };
@@ -155,9 +155,9 @@ struct LeaderLearned {
 
 // ---- Logs. Where there is a `peer`, it is the leader, and `servers` are its followers. ----
 
-struct Appended {  // By a leader.
+struct Appended {  // A leader appended entries to its own log.
     LogReason reason = LogReason::kProposed;
-    bool stays_alone = false;  // The entries reach no other log in the whole story.
+    bool stays_alone = false;  // The entries never reach another log during the run.
 };
 struct Replicated {
     Index prev_index = 0;
@@ -168,7 +168,7 @@ struct Replicated {
 struct Misplaced {  // A changed rule stored an entry at another index than its leader's.
     Index leader_index = 0;
 };
-// The request had the term `term`.
+// `term` is the term of the rejected AppendEntries.
 struct AppendRejected {
     AppendVerdict verdict = AppendVerdict::kTooShort;  // Or `kConflict` or `kStaleTerm`.
     EntryId prev_log{};
@@ -183,17 +183,17 @@ struct Acknowledged {
     Index match_index = 0;
     bool operator==(const Acknowledged&) const = default;
 };
-struct Committed {  // By a leader.
+struct Committed {  // A leader advanced its commitIndex.
     CommitAdvanced commit{};
     ServerMask miscounted_mask = 0;    // See `GroundTruth`.
-    std::optional<NamedEntry> twin{};  // What those had, with the same index and term.
-    // If set, the fact is about configurations only, of which this is the last.
+    std::optional<NamedEntry> twin{};  // Their different entry with the same index and term.
+    // Set if all of `entries` are configurations: the ground truth of the last one's append.
     std::shared_ptr<const GroundTruth> configuration{};
 };
 struct CommitLearned {
     Index leader_commit = 0;
     bool is_unfounded = false;  // No leader had committed the entries.
-    bool is_applied = false;    // A merged fact: the same entries were also applied.
+    bool is_applied = false;    // Set by merging: the same entries were also applied.
     bool operator==(const CommitLearned&) const = default;
 };
 struct Applied {
@@ -201,18 +201,18 @@ struct Applied {
     bool operator==(const Applied&) const = default;
 };
 struct HeldBack {  // A majority has the entry, but it is from an earlier term (§5.4.2).
-    bool is_committed = false;  // By an earlier leader.
+    bool is_committed = false;  // An earlier leader had already committed it.
 };
 struct Stuck {  // A leader cannot commit `entries`.
     Diagnosis why{};
 };
 struct Overwritten {
     LogReason reason = LogReason::kConflict;
-    // The first two are about the first of the entries; see `GroundTruth`.
+    // The next two fields describe the first removed entry; see `GroundTruth`.
     std::vector<NodeId> storing_majority{};
     std::optional<bool> was_committed{};
     bool is_figure_8 = false;
-    std::optional<NamedEntry> committed_retry{};  // Another entry of the same write.
+    std::optional<NamedEntry> committed_retry{};  // A committed retry of the same write.
     bool operator==(const Overwritten&) const = default;
 };
 struct SnapshotInstalled {
@@ -248,7 +248,7 @@ struct Messaged {
     LossReason loss_reason = LossReason::kNone;
     bool operator==(const Messaged&) const = default;
 };
-// A message of `peer` reached `servers`.
+// A late, reordered or duplicated message from `peer` reached `servers`.
 struct CameLate {
     enum class How : std::uint8_t { kAfterReceiversTerm, kTwice, kOvertaken, kAfterSendersTerm };
     How how = How::kTwice;
@@ -266,15 +266,15 @@ struct Violated {
 struct Stalled {
     StallEvent stall{};
 };
-struct Reported {  // An event that needs no merging, and is told by its own description.
+struct Reported {  // An event that is never merged, and keeps its own description.
     std::shared_ptr<const Event> event{};
 };
-struct Noted {  // What the caller of `OutlineOf` knows, and no event reports.
+struct Noted {  // A note from the caller of `OutlineOf`, which no event reports.
     enum class Kind : std::uint8_t { kSetup, kRule, kAnomaly };
     Kind kind = Kind::kSetup;
     LocalizedText text{};
 };
-struct Omitted {};  // Stands for the facts that a long run has made room for.
+struct Omitted {};  // Replaces facts that were discarded to bound memory in a long run.
 
 using Body =
     std::variant<Omitted, Acted, Requested, Crashed, Restarted, Campaigned, Voted, VoteDenied,
@@ -288,24 +288,24 @@ using Body =
 
 struct Fact {
     facts::Body body{};
-    EventId first_event = 0;  // For the effect of an action, its command.
+    EventId first_event = 0;  // For the effect of an action, the event of the command.
     EventId event = 0;        // Its last event. Seeking there shows its result.
-    EventId cause = 0;        // Of that event, such as the delivery of a message.
-    // The `event` of a fact without which this one cannot be told, as a restart needs its crash.
+    EventId cause = 0;        // The cause of `event`, such as the delivery of a message.
+    // The `event` of an earlier fact that must be mentioned too (a restart needs its crash), or 0.
     EventId needs = 0;
     Micros at = 0;
 
-    std::vector<NodeId> servers{};  // Those of which it is true, sorted.
+    std::vector<NodeId> servers{};  // The servers that the fact is about, sorted.
     NodeId peer{};                  // The other party, if there is one.
     Term term = 0;                  // The term that it concerns, or 0.
-    // It concerns the entries [`first_index`, `last_index`], of which `entries` have names. If
-    // `last_index` is 0, it concerns exactly `entries`. These are ordered by index.
+    // The fact is about the entries [`first_index`, `last_index`], and `entries` are those whose
+    // names are known, by index. If `last_index` is 0, the fact is about exactly `entries`.
     Index first_index = 0;
     Index last_index = 0;
     std::vector<NamedEntry> entries{};
 
     bool is_unsaved = false;         // A vote or an entry was not on disk at the end of a step.
-    bool has_changed_rules = false;  // The rules of Raft need not explain it.
+    bool has_changed_rules = false;  // A bug is injected, or an imported trace hides the reasons.
 
     template <class... Kinds>
     [[nodiscard]] bool Is() const {
@@ -337,17 +337,17 @@ struct Fact {
 [[nodiscard]] Fact FactAt(const Event& event, facts::Body body, Term term = 0);
 [[nodiscard]] facts::Reported ReportOf(const Event& event);
 
-// Returns what `event` says by itself, or nullopt if another event of its input says it or nobody
-// would ask. `append` is the AppendEntries that the event's server has judged last. Committed and
-// applied entries have no names yet.
+// Returns the fact that `event` alone gives, or nullopt if the event is routine or another event of
+// its input covers it. `append` is the latest AppendEntries that the event's server has judged.
+// Committed and applied entries have no names yet.
 [[nodiscard]] std::optional<Fact> PlainFactOf(const Event& event, const AppendJudged& append);
 
-// Adds the servers of `later` to `fact`, and extends that to the event of `later`.
+// Adds the servers of `later` to `fact`, and makes `fact` end at the event of `later`.
 void AddServers(Fact& fact, const Fact& later);
-// Does so and returns true if the two say the same about their servers.
+// If the two facts say the same about their servers, calls `AddServers` and returns true.
 bool MergeServers(Fact& fact, const Fact& later);
 
-// What has happened is in the past tense, so that it stays true as the run goes on.
+// The wording of a fact. It uses the past tense, so that it stays true as the run goes on.
 struct FactText {
     LocalizedText sentence{};
     LocalizedText explanation{};  // What was unusual about it; may be empty.

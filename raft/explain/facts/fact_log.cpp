@@ -77,7 +77,7 @@ void FactLog::MakeRoom(std::vector<Fact>& list) const {
     });
     auto first = std::ranges::upper_bound(list, outcome == milestones_.end() ? 0 : outcome->event,
                                           {}, &Fact::event);
-    // An outcome among the latest facts needs no protection yet.
+    // If the outcome is in the last quarter, omitting from the first half cannot remove it.
     if (first - list.begin() > std::ssize(list) * 3 / 4) first = list.begin();
     const auto last = first + (list.end() - first) / 2 - 1;
     *last = {.body = facts::Omitted{},
@@ -246,7 +246,7 @@ void FactLog::AddCommand(const Event& event, const CommandEvent& body) {
     if (listing == AsMilestone::kUntilEffect) undescribed_command_ = event.id;
 }
 
-// These commands are not steps of the run, but may explain why it goes wrong.
+// Records settings and holds as minor facts: they are no milestones, but may explain a failure.
 void FactLog::AddSetup(const Event& event, const Command& command) {
     if (!keeps_minor_facts_) return;
     using enum OptionName;
@@ -369,9 +369,9 @@ void FactLog::AddWaitingRequests(const Event& event, const TimerFired& heartbeat
                            why.cause == kNoOwnEntry || why.cause == kSlowDisks ||
                            why.cause == kLeaderDisk;
         if (!lasts || ++request.heartbeat_rounds != kStuckRounds) continue;
-        // One fact about this heartbeat says why the leader is stuck.
+        // Record at most one fact per heartbeat on why the leader is stuck.
         if (!milestones_.empty() && milestones_.back().event == event.id) {
-            // A no-op does not name the read that waits for it, so the next heartbeat does.
+            // A fact about a stuck no-op does not mention the read, so report it next heartbeat.
             if (request.operation.is_read && milestones_.back().is_about_noops())
                 request.heartbeat_rounds -= 1;
             continue;
@@ -434,7 +434,7 @@ void FactLog::AddDelivery(const Event& event, const MessageEvent& body) {
 void FactLog::AddRoleChange(const Event& event, const RoleChanged& body) {
     const NodeId server = *event.server;
     servers_[server].term = body.term;
-    // Whatever it does next, it no longer waits for the entries of its earlier term.
+    // In a later term, the server no longer waits to commit the entries that it appended earlier.
     for (TrackedEntry& tracked : entries_) {
         if (tracked.leader == server && tracked.entry.id.term < body.term)
             tracked.is_pending = false;
@@ -531,7 +531,7 @@ bool FactLog::AddSecondVote(const Event& event, Vote vote) {
 
 void FactLog::AddSplitVotes(const Event& event) {
     for (const SplitVote& split : split_votes_.Add(event)) {
-        // Then a majority is not what the candidates lack.
+        // With a changed election quorum, the lack of a majority is not why the candidates lost.
         if (event.bugs.ChangesElectionQuorum()) continue;
         Write(FactAt(event, facts::VoteSplit{}, split.term)).servers = split.candidates;
     }
@@ -616,7 +616,7 @@ void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
     const std::vector<NamedEntry> lost = RemoveHolder(event, body.first_changed_index);
     if ((body.reason == kDropped || body.reason == kRolledBack) && !lost.empty()) {
         Fact& deletion = Write(FactAt(event, facts::Overwritten{body.reason}));
-        // The range has the entries without a name too, but none that was appended again at once.
+        // The range includes unnamed entries, but none that was appended again at once.
         const Index end = event.ground_truth->first_index + event.ground_truth->entries.size();
         deletion.first_index = std::min(lost.front().id.index, end);
         deletion.last_index = body.last_changed_index;
@@ -637,7 +637,7 @@ void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
     if (stored.empty()) return;
     Fact fact = PlainFact(event);
     SetRange(fact, body.first_changed_index, body.last_changed_index);
-    // A follower that is merely slow catches up after every write.
+    // A slow follower catches up after every write, so a milestone also requires a lost message.
     if (fact.As<facts::Replicated>()->catches_up &&
         std::exchange(servers_[server].has_missed_entries, false)) {
         Write(std::move(fact));
@@ -653,7 +653,7 @@ void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason
         if (first_appended_index_.size() > kRememberedMax)
             first_appended_index_.erase(first_appended_index_.begin());
     }
-    // A given entry that has only a term is a no-op, but not that of a new leader.
+    // A given entry that has only a term looks like a no-op, but is not a leader's no-op.
     if (entry.content.open_session() != nullptr || (is_given && entry.content.is_noop())) return;
     if (const LogCommand* const command = entry.content.command();
         command != nullptr && !is_given) {
@@ -674,7 +674,7 @@ void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason
             return;
     }
     if (Find(entry) == nullptr) {
-        // What becomes of a forgotten entry is unknown.
+        // An uncommitted entry is about to be evicted, so later facts about it will be missing.
         if (keeps_minor_facts_ && entries_.size() == kRememberedMax &&
             std::ranges::none_of(entries_, &TrackedEntry::is_committed))
             WriteMinorFact(FactAt(event, facts::Omitted{}));
@@ -689,7 +689,7 @@ void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason
     }
     Find(entry)->holders.insert(*event.server);
     if (is_given || !(keeps_minor_facts_ || IsNoopOnDemand(reason))) return;
-    // No command explains a no-op in the middle of a term.
+    // A no-op in the middle of a term is a milestone, because no command accounts for it.
     Fact& append =
         IsNoopOnDemand(reason) ? Write(PlainFact(event)) : WriteMinorFact(PlainFact(event));
     SetRange(append, entry.id.index, entry.id.index);
@@ -788,8 +788,8 @@ void FactLog::AddHeldBack(const Event& event, const CommitHeldBack& body) {
              body.index);
 }
 
-// An entry is stuck once its leader has had the time for two round trips, and has repeated itself.
-// That decides only when to say so; the cause is what the simulator found at this heartbeat.
+// An entry is reported as stuck after `kStuckRounds` heartbeats and, unless the leader lacks a
+// majority, the time for two round trips. The cause is the simulator's diagnosis at this heartbeat.
 void FactLog::AddStuckEntries(const Event& event, const Diagnosis& why_no_commit) {
     std::vector<NamedEntry> stuck;
     for (TrackedEntry& tracked : entries_) {

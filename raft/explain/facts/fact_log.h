@@ -23,12 +23,12 @@
 
 namespace raft::explain {
 
-// Derives facts from events alone, so they do not depend on how a position was reached. It names
-// the writes that a command has issued, no-ops and configurations. Generated load has no facts.
+// Derives facts from events alone, so they do not depend on how a position was reached. It tracks
+// by name the writes that commands issue, no-ops and configurations. Generated load has no facts.
 class FactLog {
   public:
-    // With this many milestones, one `facts::Omitted` replaces up to half of them. The first
-    // violation, or else stale read or overwritten entry, is kept, with what came before it.
+    // At this many milestones, one `facts::Omitted` replaces up to half of them. The first
+    // violation (or else stale read, or else overwrite) is kept, with the milestones before it.
     static constexpr std::size_t kMilestonesMax = 2000;
 
     explicit FactLog(bool keeps_minor_facts = false) : keeps_minor_facts_(keeps_minor_facts) {}
@@ -52,23 +52,23 @@ class FactLog {
         std::string command{};  // As in `RequestEvent`.
         std::string key{};
         RequestId id = 0;                  // 0 until its first event.
-        std::vector<EntryId> entry_ids{};  // Of its latest attempts.
+        std::vector<EntryId> entry_ids{};  // The entries appended for its latest attempts.
         bool is_answered = false;
         // The server that a read was last sent to, or that is to open the session for a write.
         NodeId awaited_server{};
-        int heartbeat_rounds = 0;  // In which that server could not do that.
+        int heartbeat_rounds = 0;  // How often that server was stuck at a heartbeat.
     };
     struct TrackedEntry {
         NamedEntry entry{};
-        std::shared_ptr<const GroundTruth> configuration{};  // Of its append, if it is one.
+        std::shared_ptr<const GroundTruth> configuration{};  // Of the append of a configuration.
         Micros appended_at = 0;
         NodeId leader{};             // The server that appended it, if any.
         std::set<NodeId> holders{};  // The servers that are known to have it.
         bool is_committed = false;
         // Its leader has neither committed it nor been reported unable to.
         bool is_pending = true;
-        int heartbeat_rounds = 0;    // Of its leader, while it is pending.
-        Micros longest_latency = 0;  // Of any message, while it is pending.
+        int heartbeat_rounds = 0;    // Its leader's heartbeats while the entry is pending.
+        Micros longest_latency = 0;  // Of any message sent while the entry is pending.
     };
     struct Vote {
         Term term = 0;
@@ -77,13 +77,13 @@ class FactLog {
     };
     struct ServerRecord {
         Term term = 0;
-        int election_count = 0;           // Since it last knew a leader.
+        int election_count = 0;           // Elections started since it last knew a leader.
         Term candidacy_term = 0;          // Of the latest election that it was seen to start.
         bool cannot_win = false;          // As of its last election timeout.
-        ServerMask voters_mask = 0;       // Counted in that election.
-        std::vector<Vote> votes{};        // The latest that it has sent, or counted for itself.
-        bool has_missed_entries = false;  // Since it last caught up.
-        EventId crash_event = 0;          // Of its latest crash.
+        ServerMask voters_mask = 0;       // The votes that it counted in that election.
+        std::vector<Vote> votes{};        // Its latest votes, including those for itself.
+        bool has_missed_entries = false;  // An append to it was lost since it last caught up.
+        EventId crash_event = 0;
         // By sender, the newest message that it has received. A copy has the id of its original.
         std::map<NodeId, MessageId> newest_messages{};
     };
@@ -108,7 +108,8 @@ class FactLog {
     void AddElection(const Event& event, Term term);
     void AddCandidacy(const Event& event, const RoleChanged& body);
     void AddVote(const Event& event, const VoteJudged& body);
-    bool AddSecondVote(const Event& event, Vote vote);  // Returns whether it is one.
+    // Records and returns whether the server has already voted for another candidate in this term.
+    bool AddSecondVote(const Event& event, Vote vote);
     void AddSplitVotes(const Event& event);
     void AddLogChange(const Event& event, const LogChanged& body);
     void AddMisplacedEntry(const Event& event, const LogChanged& body);
@@ -120,24 +121,24 @@ class FactLog {
     void AddApplied(const Event& event, const AppliedEvent& body);
 
     [[nodiscard]] TrackedEntry* Find(const NamedEntry& entry);
-    // Notes what the log of the event's server holds from `first` on, according to the event's
-    // ground truth. Returns the named entries that it no longer has.
+    // Removes the event's server from the holders of the entries from `first` on that, by the
+    // event's ground truth, it no longer has. Returns those entries.
     std::vector<NamedEntry> RemoveHolder(const Event& event, Index first);
     // Returns the named entries of `server`'s log in [`first`, `last`].
     [[nodiscard]] std::vector<NamedEntry> NamedIn(NodeId server, Index first, Index last) const;
     // Makes `fact` concern that range of its server's log.
     void SetRange(Fact& fact, Index first, Index last) const;
-    // Returns a committed entry that another attempt has made for the write of one of `entries`.
+    // Returns a committed entry that is another attempt at a write in `entries`, or null.
     [[nodiscard]] const NamedEntry* CommittedRetryOf(const std::vector<NamedEntry>& entries) const;
     [[nodiscard]] std::vector<NamedEntry> LatestWritesOf(std::string_view key) const;
     // REQUIRES: `event` has a plain fact.
     [[nodiscard]] Fact PlainFact(const Event& event) const;
     // Whether the last milestone is that of a command at the time of `event`, and lacks its effect.
     [[nodiscard]] bool AwaitsEffect(const Event& event) const;
-    // The result, like that of the next two, is valid until the next call.
+    // The result of each `Write` function is valid until the next call of one.
     Fact& Write(Fact fact);
     Fact& WriteMinorFact(Fact fact);  // REQUIRES: `keeps_minor_facts_`.
-    // Lets `fact` tell the command that caused `event` or, without one, be a milestone of its own.
+    // If `AwaitsEffect(event)`, merges `fact` with the command's milestone; otherwise appends it.
     Fact& WriteEffect(const Event& event, Fact fact);
     void MakeRoom(std::vector<Fact>& list) const;
 
@@ -147,25 +148,26 @@ class FactLog {
     bool is_hand_delivered_ = false;
     std::uint64_t revision_ = 0;
 
-    EventId undescribed_command_ = 0;  // Its effect may replace its milestone.
-    EventId last_cut_event_ = 0;       // Since the network was last healed.
+    // The latest command, if its effect may replace its milestone.
+    EventId undescribed_command_ = 0;
+    EventId last_cut_event_ = 0;  // The latest cut since the network was last healed, or 0.
     AppendJudged last_append_{};
-    std::vector<Request> requests_{};                // The latest.
-    std::vector<TrackedEntry> entries_{};            // The latest, oldest first.
+    std::vector<Request> requests_{};                // The most recent requests.
+    std::vector<TrackedEntry> entries_{};            // The most recent entries, oldest first.
     std::map<Term, Index> first_appended_index_{};   // For the latest terms.
     std::vector<NamedEntry> last_answer_entries_{};  // See `facts::Answered`.
     RequestId last_lease_read_ = 0;  // The latest read that was served under a lease.
 
     SplitVoteDetector split_votes_{};
     std::map<NodeId, ServerRecord> servers_{};
-    std::map<MessageId, MessageId> originals_{};  // Of the latest copies of messages.
+    std::map<MessageId, MessageId> originals_{};  // The original of each recent duplicate.
     Term elected_term_ = 0;                       // The latest term with a leader.
     Term refused_term_ = 0;  // The latest term with a milestone of a denied vote.
 
     Index committed_index_ = 0;  // The highest commitIndex so far.
     // The latest entries that were reported as lost although a majority had stored them.
     std::vector<EntryId> lost_majority_entries_{};
-    EntryId held_back_entry_{};  // The latest, with its leader's term.
+    EntryId held_back_entry_{};  // The latest `facts::HeldBack`: its leader's term, and its index.
 };
 
 // The milestones of a history's current branch, before and after its cursor.
@@ -187,7 +189,7 @@ class BranchMilestones {
 
   private:
     FactLog log_{/*keeps_minor_facts=*/false};
-    std::uint64_t earlier_revisions_ = 0;     // Of the logs that were discarded.
+    std::uint64_t earlier_revisions_ = 0;     // The revisions of discarded `FactLog`s.
     std::array<std::uint64_t, 4> version_{};  // Identifies the branch and its contents.
     EventId first_event_ = 0;                 // `log_` has seen [`first_event_`, `last_event_`].
     EventId last_event_ = 0;

@@ -11,7 +11,7 @@ namespace raft::explain {
 
 namespace {
 
-// A sentence names at most this many servers one by one, if it has a shorter way.
+// With more servers than this, a sentence uses a range or a count where it can.
 constexpr std::size_t kNamedServersMax = 5;
 
 LocalizedText ServersInSentence(const std::vector<NodeId>& servers) {
@@ -22,7 +22,7 @@ LocalizedText ServersInSentence(const std::vector<NodeId>& servers) {
 
 // Returns "x=1 and x=2", or nothing for many entries or for equal ones.
 LocalizedText NamesOfEntries(const Fact& fact) {
-    // The members of a configuration are listed when it is appended, and not on each of its ways.
+    // A configuration's members are listed when it is appended, not each time that it is passed on.
     const bool is_on_its_way =
         fact.Is<facts::Replicated, facts::Messaged, facts::CommitLearned, facts::Applied>();
     std::vector<LocalizedText> names;
@@ -320,7 +320,7 @@ class FactWording {
                         ? _("It was a second leader: {others} had not stepped down.")
                         : _("It was not the only leader: {others} had not stepped down."));
         }
-        // Its own count may then include votes that it never had.
+        // With a changed rule or a miscount, the tally may include votes that were never granted.
         if (fact_.has_changed_rules || !election.miscounted.empty()) return text;
         text.reason = DescribeMajority(_("It had {count} of {all} votes, which is a majority."),
                                        {change.vote_count, change.voter_count},
@@ -672,7 +672,7 @@ class FactWording {
         return text;
     }
 
-    // Unlike the event's description, it does not number the read or the heartbeats.
+    // Unlike the event's description, this omits the numbers of the read and the heartbeat round.
     [[nodiscard]] FactText DescribeRead(const Event& event, const ReadJudged& read) const {
         if (read.reason == ReadReason::kWaitsForOwnTerm)
             return {
@@ -780,7 +780,7 @@ class FactWording {
         const std::shared_ptr<const GroundTruth>& appended) const {
         const Configuration& configuration = appended->configuration;
         const Configuration& previous = appended->previous_configuration;
-        // The name then says which learners have changed.
+        // If the voters are unchanged, {name} says which learners have changed.
         const bool has_same_voters =
             !previous.joint() && !configuration.joint() && previous.voters == configuration.voters;
         return Say(has_same_voters ? _("{server} committed {name}.")
@@ -818,7 +818,7 @@ class FactWording {
                               {entry, {"servers", ListOfServers(removal.storing_majority)}});
         }
         if (!removal.was_committed) return text;
-        // This is known of the entries, and not of their commands, which may be in others too.
+        // Speak of entries, not commands: the same command may be committed in another entry.
         text = JoinSentences(
             text, FormatText(*removal.was_committed ? _("A server had already committed {entry}.")
                              : fact_.first_index == fact_.last_index

@@ -17,8 +17,8 @@ std::vector<SplitVote> SplitVoteDetector::Add(const Event& event) {
                              (lifecycle != nullptr && AddLifecycleEvent(*event.server, *lifecycle));
     if (!is_relevant) return {};
     constexpr std::size_t kElectionsMax = 32;
-    // Not the lowest term: a server that is cut off can be far ahead of the others. And however old
-    // an election is, a server that is still in its term can take part in it.
+    // Evict the election with the oldest candidacy, not the lowest term: a server that is cut off
+    // can be far ahead of the others. Prefer to keep any election whose term a server is still in.
     const auto relevance_of = [&](const auto& entry) {
         const auto is_in_term = [&](const auto& server) { return server.second == entry.first; };
         return std::pair(std::ranges::any_of(term_by_server_, is_in_term),

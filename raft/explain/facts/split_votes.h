@@ -11,15 +11,15 @@
 
 namespace raft::explain {
 
-// An election that nobody can win any more with the servers that are running, although a candidate
-// would have had a majority with those that refused it only because they had voted for another.
-// An election that fails only for lack of reachable or willing voters is not a split vote.
+// An election that no candidate can still win with the running servers, although one would have had
+// a majority if voters had not already voted for another. An election that fails only for lack of
+// reachable or willing voters is not a split vote.
 struct SplitVote {
     Term term = 0;
     std::vector<NodeId> candidates{};  // Sorted; at least two.
 };
 
-// Reports no election in which a known vote went to a candidacy that began before the first event.
+// Finds split votes. Skips an election if a vote went to a candidacy whose start it has not seen.
 class SplitVoteDetector {
   public:
     // Returns the split votes that `event` completes, by term. Each term is reported at most once.

@@ -226,8 +226,8 @@ class RuleTracer {
         const RuleDecision& decision = SpecOf(verdict).decision;
         if (decision.rule) Decide(*decision.rule, decision.outcome, std::move(values));
     }
-    // Records the check `rule`, which fails and decides if it is the rejection in the row of
-    // `verdict`. Returns whether it passed.
+    // Records the check `rule`. If the row of `verdict` names it as the rejecting rule, the check
+    // fails and becomes the deciding step. Returns whether it passed.
     template <class Verdict>
     bool Check(Rule rule, Verdict verdict, std::string values) {
         const RuleDecision& decision = SpecOf(verdict).decision;
@@ -627,7 +627,7 @@ void RuleTracer::LeaderCommit() {
     }
 }
 
-// Among the leader's rules, records that the input has also sent entries. No verdict reports that.
+// If the trace shows the leader's rules, adds that the input sent entries; no verdict reports that.
 void RuleTracer::LeaderSends() {
     if (!trace_.deciding_rule || trace_.handler != &HandlerOf(Rule::kReplicate) ||
         trace_.Find(Rule::kReplicate) != nullptr ||
@@ -1053,7 +1053,7 @@ class BugWitness {
         const auto grants = [&](const BugSet& bugs) {
             return JudgePreVote(event.voter_state, event.candidacy, bugs) == VoteVerdict::kGranted;
         };
-        // A bug has decided if the verdict needs it, or if it would have sufficed alone.
+        // Blame a bug if the vote would be denied without it, or if it alone would grant the vote.
         for (const Bug bug : {kVoteForAll, kVoteWithoutLogCheck, kLongerLogWins}) {
             BugSet other_bugs = injected_bugs_;
             BugSet only_this_bug;
@@ -1132,8 +1132,8 @@ class BugWitness {
 
     const NodeOptions& options_;
     std::map<NodeId, VolatileState> servers_{};
-    VolatileState* server_ = nullptr;  // Of the server of the current event.
-    BugSet injected_bugs_{};           // Those of that server.
+    VolatileState* server_ = nullptr;  // The state of the current event's server.
+    BugSet injected_bugs_{};           // The bugs injected into that server.
     BugSet triggered_bugs_{};
 };
 
@@ -1170,8 +1170,8 @@ std::vector<Bug> SuspectsOf(const Event& event, const EventLookup& find_event,
     return bugs;
 }
 
-// Names the suspects. The events do not show which of several is at fault, so a bug's rules are
-// opened only if they are those of every suspect.
+// Names the suspected bugs. The events do not show which of several is at fault, so the trace
+// switches to their handler only if all of them alter the same one.
 void NoteSuspects(const std::vector<Bug>& bugs, Language language, RuleTrace& trace) {
     if (bugs.empty()) return;
     const RuleHandler& handler = HandlerAlteredBy(bugs.front());

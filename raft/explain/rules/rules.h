@@ -55,8 +55,8 @@ struct RuleField {
     MsgId text{};
 };
 
-// One box of the page of rules. Unlike a handler, a box of Figure 2 has nothing that the figure
-// lacks.
+// One box of the page of rules. Unlike a handler, a box of Figure 2 contains only the rules that
+// are in the paper's figure.
 struct RuleBox {
     const char* id = "";
     MsgId name{};
@@ -78,8 +78,8 @@ struct RuleEdit {
 [[nodiscard]] const RuleHandler& HandlerOf(Rule rule);
 // With `pipelining`, its rules for nextIndex take the place of those in Figure 2.
 [[nodiscard]] std::vector<RuleSpec> RulesOf(const RuleHandler& handler, bool pipelining);
-// Returns the boxes of Figure 2, then one with what an implementation needs besides, and then those
-// of the other sections. Each rule is in one of them.
+// Returns the boxes of Figure 2, then one with the further rules that an implementation needs, and
+// then those of the other sections. Each rule is in one of them.
 [[nodiscard]] std::vector<RuleBox> RuleBoxes();
 [[nodiscard]] std::span<const RuleEdit> RuleEdits();
 // Formats `source`: "Figure 2, §5.3" or "Dissertation §9.6". Empty if it has no parts.

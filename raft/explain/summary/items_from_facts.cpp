@@ -1,4 +1,4 @@
-// The items that facts give: actions, elections, lost entries, snapshots and answers.
+// Builds summary items from facts: actions, elections, lost entries, snapshots and answers.
 #include <algorithm>
 #include <set>
 
@@ -126,7 +126,7 @@ LocalizedText TitleOfChange(const std::vector<NodeId>& old_voters,
 
 // ---- Groups ----
 
-// Facts that are one item, in order of time.
+// Facts that become a single item, in order of time.
 using FactGroup = std::vector<Fact>;
 
 bool IsPlainFault(const Fact& fact) {
@@ -175,7 +175,7 @@ std::vector<FactGroup> GroupsOf(std::span<const Fact> facts) {
         auto group = std::find_if(
             groups.begin() + interval_start, groups.end(),
             [&](const FactGroup& earlier) { return BelongTogether(earlier.front(), fact); });
-        // Another action between two crashes may get a picture that shows the first.
+        // Do not merge two crashes across another action, whose picture may show the first.
         if (fact.Is<facts::Crashed>() && group != groups.end() && group + 1 != groups.end() &&
             groups.back().front().Is<facts::Reported, facts::Acted>())
             group = groups.end();
@@ -189,8 +189,8 @@ std::vector<FactGroup> GroupsOf(std::span<const Fact> facts) {
     return groups;
 }
 
-// Makes the item of one group. Each `Refine` improves on what any fact can say of itself, and
-// returns false if the group is not worth telling.
+// Builds the item of one group. The item starts with the generic text of `DescribeFact`; the
+// `Refine` overload for the kind of fact adjusts it, and returns false if the group needs no item.
 class GroupTeller {
   public:
     GroupTeller(const SummaryContext& context, const FactGroup& group)
@@ -230,13 +230,13 @@ class GroupTeller {
     [[nodiscard]] LocalizedText Say(const MsgId& text, FormatArgs args = {}) const {
         return SayOf(fact_, text, args);
     }
-    // Makes the reason a part of the sentence, so that it is always told.
+    // Moves the reason into the sentence, so that it is never left out.
     void Explain() {
         if (!item_.reason.empty())
             item_.brief = JoinAsClauses({item_.brief, std::exchange(item_.reason, {})},
                                         _("{clause}; {next}"));
     }
-    // The ring shows roles and votes itself.
+    // Marks `servers` only if the picture shows logs; the ring already shows roles and votes.
     void NoteInLogs(std::vector<NodeId> servers, LocalizedText label) {
         if (context_.shows_logs) item_.mark = NoteOn(std::move(servers), std::move(label));
     }
@@ -245,7 +245,7 @@ class GroupTeller {
         item_.mark = ArrowBetween({.servers = std::move(from)}, {.servers = std::move(to)},
                                   std::move(label));
     }
-    // Between `client` and the fact's server. The ring shows clients itself.
+    // Marks an arrow from `client` to the fact's server, except on the ring, which draws clients.
     void ArrowFrom(ClientId client, LocalizedText label) {
         if (!context_.shows_logs || fact_.servers.size() != 1) return;
         item_.mark =
@@ -275,7 +275,7 @@ class GroupTeller {
         });
         return election != nullptr ? election->event : 0;
     }
-    // Whether the fact belongs to an election that only gets the cluster started.
+    // Whether the fact belongs to the initial election, that of term 1.
     [[nodiscard]] bool IsOfOpening() const {
         return fact_.term <= 1 && ElectionOf(1) != nullptr &&
                Earlier(&Fact::Is<facts::Elected>) == nullptr;
@@ -306,7 +306,7 @@ class GroupTeller {
 
     // ---- Actions ----
 
-    // Whether `command` only arranges what another item tells.
+    // Whether `command` only sets up something that another item describes.
     [[nodiscard]] bool IsStaging(const Command& command) const {
         if (command.Is<SetLinkLatency>()) return fact_.at == 0 && !context_.shows_logs;
         if (const auto* const drop = command.As<Drop>()) {
@@ -322,7 +322,7 @@ class GroupTeller {
         }
         return command.Is<Register, Retry, Load>();
     }
-    // Empty logs are not worth a panel.
+    // A fault gets no step of its own if the picture would show only empty logs.
     [[nodiscard]] SummaryItem::Weight WeightOfFault() const {
         return context_.shows_logs && !context_.HasEntriesToShow(context_.states.After(fact_.event))
                    ? kAside
@@ -347,7 +347,8 @@ class GroupTeller {
         if (const auto* const cut = command.As<Cut>()) {
             if (group_.size() > 1) DescribeOneWayCuts();
             if (!context_.shows_logs) item_.weight = kContext;
-            return cut->client == ClientId{};  // The lost request or reply is told instead.
+            // For a client's link, the lost message has the item.
+            return cut->client == ClientId{};
         }
         if (const auto* const heal = command.As<Heal>()) {
             item_.undoes = fact_.needs;
@@ -393,7 +394,7 @@ class GroupTeller {
                           {{"from", PrintServer(first.from)},
                            {"to", NamesOfServers(to)},
                            {"message", NameOf(TypeOf(first))}});
-        // Of several faults, none is the point.
+        // The fault gets a mark and more weight only if the run has no other fault.
         const auto is_other_fault = [&](const Fact& other) {
             return other.is_action() && !other.Is<facts::Requested>() &&
                    !other.Is(facts::Acted::Kind::kHold) && other.event != fact_.event;
@@ -436,7 +437,7 @@ class GroupTeller {
         if (restart.forgotten_vote != NodeId{})
             item_.mark = NoteOn(fact_.servers, _("votedFor lost"));
         item_.weight = item_.reason.empty() ? kAside : kResult;
-        // What it has forgotten matters more than its time down.
+        // If the server has lost state, that matters more than a picture of it being down.
         if (item_.reason.empty()) item_.undoes = fact_.needs;
         Explain();
         const Cluster state = context_.states.After(fact_.event);
@@ -459,7 +460,7 @@ class GroupTeller {
 
     bool Refine(const facts::Campaigned& campaign) {
         if (campaign.is_repetition || (IsOfOpening() && !is_only_election())) return false;
-        // Of the attempts that lead to nothing, the first stands for all.
+        // Of several failed elections in a row, mention only the first.
         const Fact* const previous = Earlier([](const Fact& other) {
             return other.Is<facts::Campaigned>() || BeginsInterval(other);
         });
@@ -467,7 +468,7 @@ class GroupTeller {
         if (previous != nullptr && previous->Is<facts::Campaigned>() && election == nullptr)
             return false;
         const Cluster state = context_.states.After(fact_.event);
-        // The end of its interval shows a candidate that is cut off.
+        // `TellHopelessCandidates` covers a candidate that cannot reach a majority.
         if ((election == nullptr || campaign.is_pre_vote) &&
             WhyNoWin(state.simulation(), fact_.server()).cause == StallCause::kMinority)
             return false;
@@ -502,7 +503,7 @@ class GroupTeller {
     [[nodiscard]] bool is_only_election() const {
         return context_.tells_rounds && !context_.shows_logs;
     }
-    // Returns the sentences of the group as one, with a clause for each `key`.
+    // Joins the sentences of the group into one, with one clause for each distinct `key`.
     template <class Key>
     [[nodiscard]] LocalizedText ClausesBy(Key key) const {
         std::vector<Fact> merged;
@@ -560,7 +561,7 @@ class GroupTeller {
             std::ranges::none_of(group_, is_notable))
             return false;
         if (denial.is_pre_vote) item_.weight = kRound;
-        // Further candidates that are refused make the same point.
+        // After the first refused candidate of an interval, further ones add little.
         const Fact* const refusal = Earlier([&](const Fact& other) {
             return BeginsInterval(other) || (other.Is<facts::VoteDenied>() && is_notable(other));
         });
@@ -623,7 +624,7 @@ class GroupTeller {
                 different.push_back(id);
         }
         if (!different.empty() && log.last().term < fact_.term) {
-            // After a list of the voters, this would seem to say why the others did not vote.
+            // Omit the list of voters, or the reason would seem to explain the missing votes.
             item_.sentence = {};
             item_.reason = Say(different.size() == 1
                                    ? _("{others}'s log differed from the new leader's.")
@@ -727,12 +728,12 @@ class GroupTeller {
         return true;
     }
     bool Refine(const facts::HeldBack& held_back) {
-        // Where a repair of given logs is the point, this would distract from it.
+        // An entry that an earlier leader has committed is not at risk, so it needs no item.
         if (held_back.is_committed || fact_.last_index == 0) return false;
         const Cluster state = context_.states.After(fact_.event);
         const Log& log = state.server(fact_.server()).node().log();
         if (state.IsCommitted(log, fact_.last_index)) return false;
-        // The fact rests on the leader's count, which a changed rule or a lost disk makes wrong.
+        // The fact relies on matchIndex, which a changed rule or a lost disk can make wrong.
         if (!IsOnMajority(state, fact_.server(), fact_.last_index)) return false;
         if (log.TermAt(fact_.last_index) <= context_.last_given_term &&
             std::ranges::none_of(context_.facts, [&](const Fact& other) {
@@ -776,7 +777,7 @@ class GroupTeller {
         }
         return true;
     }
-    // `log` still has the entries.
+    // `log` is the follower's log before the entries were removed.
     void DescribeLoss(const facts::Overwritten& removal, const Log& log) {
         const auto say = [&](const MsgId& text) {
             return Say(text,
@@ -882,7 +883,8 @@ class GroupTeller {
             : reply.read_mode >= ReadMode::kValidated
                 ? Say(_("{server} answered from its own state, without asking another server."))
                 : _("The read itself is not written to the log.");
-        // The picture would make it look stale.
+        // If a write of the key was committed during the read, the picture makes the result look
+        // stale, so explain it.
         const Cluster state = context_.states.After(fact_.event);
         const Log& committed = state.simulation().safety_monitor.committed_log();
         for (Index index = std::max(reply.last_applied_entry.index + 1, committed.first_index());
@@ -974,7 +976,7 @@ class GroupTeller {
                 : _("{server} was not the leader, and redirected {client} to {leader}."));
         forwards ? Arrows(fact_.servers, {*request.leader_hint}, say(_("{client}'s request")))
                  : MarkRedirect(request);
-        // After a change of leader, a client's search for it goes without saying.
+        // After a change of leader, a redirect is expected and needs no item.
         return Earlier([](const Fact& other) {
                    return other.Is<facts::Elected>() && other.term > 1;
                }) == nullptr;
@@ -983,7 +985,7 @@ class GroupTeller {
     // ---- Others ----
 
     bool Refine(const facts::Stalled& stalled) {
-        // The intervals tell of a missing majority.
+        // `IntervalReader` already reports a missing majority.
         return stalled.stall.cause > StallCause::kMinority &&
                stalled.stall.cause != StallCause::kCutOff &&
                Earlier(&Fact::Is<facts::Stalled>) == nullptr;
@@ -1004,7 +1006,7 @@ class GroupTeller {
 
     const SummaryContext& context_;
     const FactGroup& group_;
-    Fact fact_;  // The last of the group, with the servers of all.
+    Fact fact_;  // The last fact of the group, with the servers of all its facts.
     SummaryItem item_{};
 };
 

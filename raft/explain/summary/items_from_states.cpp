@@ -1,4 +1,4 @@
-// The items that states give: what is committed, what is stuck, who catches up and who leads.
+// Builds summary items from cluster states: commits, stuck entries, catch-ups and the final leader.
 #include <algorithm>
 #include <set>
 
@@ -27,7 +27,7 @@ Index CommonPrefix(const Log& log, const Log& other) {
     return index;
 }
 
-// The label stands after the logs, so it names the index if another entry lies in between.
+// The label is drawn at the end of the logs, so it names the index if later entries follow the box.
 Annotation BoxAroundApplied(const Cluster& state, const std::vector<NodeId>& servers, Index first,
                             Index last) {
     const bool is_at_end = std::ranges::all_of(
@@ -71,7 +71,7 @@ bool CanStillCommit(const Cluster& state, NodeId leader, Index index) {
     });
 }
 
-// Whether a vote that will arrive is on its way to `candidate` from a server that it has lost.
+// Whether a RequestVote reply can still arrive from a server that `candidate` no longer reaches.
 bool AwaitsVote(const Cluster& state, NodeId candidate) {
     return std::ranges::any_of(state.network().InFlight(), [&](const InFlightMessage* sent) {
         const Message& message = sent->message;
@@ -81,7 +81,7 @@ bool AwaitsVote(const Cluster& state, NodeId candidate) {
     });
 }
 
-// Some entries of a leader's log.
+// The entries [`first`, `last`] of the log of `leader`.
 struct LeaderEntries {
     NodeId leader{};
     Index first = 0;
@@ -103,7 +103,8 @@ class IntervalReader {
                        CommittedLogOf(intervals.back().end).last());
             for (const NodeId leader : ServersWhere(interval.start, IsLeading))
                 TellUncommitted(leader);
-            // Next to an election that another server wins, they would distract from it.
+            // Mention candidates that cannot win only if no leader after term 1 is elected in this
+            // interval or the next, because that election matters more.
             const auto has_election = [](const RunInterval& one) {
                 return std::ranges::any_of(one.facts, [](const Fact& fact) {
                     return fact.Is<facts::Elected>() && fact.term > 1;
@@ -119,7 +120,7 @@ class IntervalReader {
   private:
     using enum SummaryItem::Weight;
 
-    // Returns the state of the interval from which `test` passes, or else its last.
+    // Returns the first state of the interval that passes `test`, or else its last state.
     [[nodiscard]] Cluster First(const std::function<bool(const Cluster&)>& test) const {
         if (test(interval_->start)) return interval_->start;
         const EventId to = interval_->end.last_event();
@@ -165,7 +166,7 @@ class IntervalReader {
 
     // ---- Followers that are behind ----
 
-    // The leader's search for the last entry that it shares with a follower (§5.3).
+    // Adds an item for the leader's search for the last entry that a follower shares (§5.3).
     void TellBackoff(NodeId leader) {
         const Fact* last = nullptr;
         std::set<NodeId> followers;
@@ -198,10 +199,11 @@ class IntervalReader {
                               FormatText(_("last match: entry {index}"), {{"index", index}}));
     }
 
-    // Returns the first entry of `leader` that `id` lacks, apart from those that a fact gives it.
+    // Returns the index of the first entry of `leader` that `id` lacks. What `id` receives with an
+    // overwrite or a snapshot does not count, because those facts have their own items.
     [[nodiscard]] Index FirstMissing(NodeId id, NodeId leader) const {
         Log log = LogIn(interval_->start, id);
-        // Until it is in the leader's term, entries can only come from an earlier leader.
+        // Until `id` is in the leader's term, it can get entries only from an earlier leader.
         const Term term = interval_->start.server(leader).node().current_term();
         if (interval_->start.server(id).node().current_term() < term &&
             log.last() != LogIn(interval_->end, id).last()) {
@@ -218,8 +220,8 @@ class IntervalReader {
         return CommonPrefix(log, LogIn(interval_->start, leader)) + 1;
     }
 
-    // Followers get entries that were committed, or are of an earlier term, when the interval
-    // starts.
+    // Adds an item for followers that receive old entries: those that, at the start of the
+    // interval, are committed or from an earlier term.
     void TellCatchUp(NodeId leader) {
         const Node& node = interval_->start.server(leader).node();
         const Log& log = node.log();
@@ -327,7 +329,7 @@ class IntervalReader {
         AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
                   tells_rounds);
         ExplainDeletion(items_.back(), log, entries);
-        // A catch-up already tells of the entries of earlier terms.
+        // The item of a catch-up already covers the entries of earlier terms.
         const bool is_old = log.TermAt(last) != state.server(entries.leader).node().current_term();
         if (complete.now() > due && !(has_catch_up && is_old))
             TellLateCopies(entries, state, complete);
@@ -345,8 +347,8 @@ class IntervalReader {
         }
     }
 
-    // Where each commitIndex is drawn, those of `entries` that were committed before `state` need a
-    // item of their own. Returns the last index that has one.
+    // Adds an item for those of `entries` that were committed before the last input of `state`,
+    // because the pictures of a plain run show each commitIndex. Returns the last index covered.
     Index TellEarlierCommits(LeaderEntries entries, const Cluster& state) {
         entries.last = CommittedLogOf(context_.states.Before(state.last_event())).last_index();
         if (entries.last < entries.first) return entries.first - 1;
@@ -367,7 +369,8 @@ class IntervalReader {
         SummaryItem& item = Add(is_on_all || is_repetition ? kRoutine : kResult, state, entries,
                                 _("{leader} commits {entry}"), _("{leader} committed {entries}."));
         item.is_commit = true;
-        // The mark of the committed prefix must then end before these entries.
+        // If a log conflicts with these entries, the picture's own mark of the committed prefix
+        // ends before them, so the label must say that they are committed.
         const auto conflicts = [&](const Server& server) {
             const Log& own = server.node().log();
             return CommonPrefix(own, log) < std::min(own.last_index(), entries.last);
@@ -380,7 +383,7 @@ class IntervalReader {
             item.mark->text = FormatText(_("committed, {where}"), {where});
         } else if (!is_joint && entries.first == entries.last &&
                    node.log().last_index() > entries.last) {
-            // The label then stands in the column of a later entry.
+            // The label is drawn in the column of a later entry, so it names the index.
             item.mark->text =
                 FormatText(_("entry {index} {where}"), {{"index", entries.last}, where});
         }
@@ -425,8 +428,8 @@ class IntervalReader {
         }
     }
 
-    // The leader commits as soon as it knows of a majority. So only a bare majority is named as the
-    // cause: of a larger one, the leader may have counted any part.
+    // Describes a commit of entries that some voters lack. The holders are named as the cause only
+    // if they are a bare majority; otherwise the leader may have counted any subset of them.
     void DescribePartialCommit(SummaryItem& commit, const LeaderEntries& entries,
                                const Cluster& state) const {
         const Node& node = state.server(entries.leader).node();
@@ -463,7 +466,7 @@ class IntervalReader {
         NameClients(items_.back(), entries, state);
     }
 
-    // Who has sent the entries matters if several clients have, or one had to find the leader.
+    // Names the clients that sent the entries, if there are several or a request was redirected.
     void NameClients(SummaryItem& append, const LeaderEntries& entries,
                      const Cluster& state) const {
         std::vector<ClientId> clients;
@@ -613,7 +616,7 @@ class IntervalReader {
                                FormatText(_("repeats entry {index}"), {{"index", original}}))});
     }
 
-    // ---- What does not succeed ----
+    // ---- Uncommitted entries and failed elections ----
 
     void TellUncommitted(NodeId leader) {
         // The leader may step down, and then lose the entries, within the interval.
@@ -666,7 +669,7 @@ class IntervalReader {
         }
     }
 
-    // The voters have their copies from `state` on, and the leader stays stuck until `end`.
+    // `state` is the first in which the voters have their copies. The leader is stuck until `end`.
     void AddStuck(const LeaderEntries& entries, Cluster state, const Cluster& end,
                   const Diagnosis& why) {
         const auto learners_in = [&](const Cluster& now) {
@@ -713,7 +716,7 @@ class IntervalReader {
                                      {"term", node.current_term()}});
         };
         const bool is_pre_vote = node.role() == Role::kPreCandidate;
-        // Beside a leader, they matter only if the story has room.
+        // If there is a leader, the candidates are mentioned only if the summary has room.
         items_.push_back(
             {.weight = end.leader() ? kRound : kResult,
              .event = end.last_event(),
@@ -736,14 +739,15 @@ class IntervalReader {
     const SummaryContext& context_;
     const RunInterval* interval_ = nullptr;
     std::vector<SummaryItem> items_{};
-    // The last entries of the uncommitted ranges that have an item, and of those that are stuck.
+    // The last entry of each uncommitted range that has an item, and of each one reported as stuck.
     std::set<EntryId> told_{};
     std::set<EntryId> told_stuck_{};
-    std::vector<NodeId> last_candidates_{};                 // That could not win.
-    std::pair<NodeId, std::vector<NodeId>> last_commit_{};  // Its leader and its holders.
+    std::vector<NodeId> last_candidates_{};  // The latest that were found unable to win.
+    // Its leader, and the voters with the entry.
+    std::pair<NodeId, std::vector<NodeId>> last_commit_{};
 };
 
-// A write that no leader has appended.
+// Returns an item for the pending writes that no leader has appended, if any.
 std::optional<SummaryItem> ItemOfWaitingWrite(const Cluster& end) {
     std::vector<LocalizedText> writes;
     for (const Request& request : end.requests()) {
@@ -761,7 +765,8 @@ std::optional<SummaryItem> ItemOfWaitingWrite(const Cluster& end) {
         FormatText(_("No leader had appended {entries} yet."), {{"entries", names}})};
 }
 
-// Entries beyond the end of the leader's log, which only its next entry will remove.
+// Returns an item for old entries that followers have beyond the end of the leader's log, if any.
+// Only the leader's next entry will remove them.
 std::optional<SummaryItem> ItemOfLeftovers(const SummaryContext& context, const Cluster& end,
                                            NodeId leader) {
     const Log& leader_log = LogIn(end, leader);
@@ -789,7 +794,7 @@ std::optional<SummaryItem> ItemOfLeftovers(const SummaryContext& context, const 
         .mark = BoxAround(alike, first, log.last_index(), _("not committed"))};
 }
 
-// All servers were down at once, and some have since applied their old commands again.
+// Returns an item if all servers were down at once, and some have since reapplied their commands.
 std::optional<SummaryItem> ItemOfRebuiltState(const SummaryContext& context, const Cluster& end) {
     const auto crash = std::find_if(context.facts.rbegin(), context.facts.rend(),
                                     std::mem_fn(&Fact::Is<facts::Crashed>));

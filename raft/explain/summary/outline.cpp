@@ -16,13 +16,13 @@ namespace {
 
 using ActionKind = facts::Acted::Kind;
 
-// A milestone, a minor fact or a note, on its way into the outline.
+// A milestone, a minor fact or a note that the outline may include. Not a `SummaryItem`.
 struct Item : Fact {
     bool is_minor = false;
     bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
     bool follows_omission = false;   // Facts like it have been left out before it.
-    std::vector<Bug> bugs{};         // The changed rules that make the difference here,
-    std::optional<Message> input{};  // and the message that they were applied to, if it is told.
+    std::vector<Bug> bugs{};         // The changed rules that take effect here.
+    std::optional<Message> input{};  // The message that they acted on, if it is to be described.
 };
 using Items = std::vector<Item>;
 
@@ -66,7 +66,7 @@ bool IsOfInput(const Item& item, const RuleMark& mark) {
     return item.event >= mark.first_event && item.event <= mark.last_event && item.at == mark.at;
 }
 
-// Returns the step of the input of `mark` that follows from the change, or else adds a step.
+// Returns the item that shows the effect of the changed rule of `mark`; adds one if there is none.
 Item& ItemOf(const RuleMark& mark, Items& items) {
     Item* before = nullptr;
     for (Item& item : items) {
@@ -77,7 +77,7 @@ Item& ItemOf(const RuleMark& mark, Items& items) {
     if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
-    // If the rule leaves out a whole input, that event happens later than the mark.
+    // If the rule suppresses a whole input, `event` belongs to a later input, so compare times too.
     const auto position_of = [](const Item& item) { return std::pair(item.event, item.at); };
     return *items.insert(
         std::ranges::upper_bound(items, std::pair(event, mark.at), {}, position_of),
@@ -119,8 +119,8 @@ bool IsIncrement(const Item& request) {
            request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
 }
 
-// Whether `item` is a duplicate RequestVote of an election that is won among `later`. It acts only
-// through its reply, which is no duplicate.
+// Whether `item` is a duplicated RequestVote whose candidate wins that election in `later`. The
+// duplicate takes effect only through its reply, which is not itself marked as a duplicate.
 bool RepeatsRequestOfWinner(const Item& item, const Items& later) {
     const auto* const message = item.As<facts::CameLate>();
     return message != nullptr && message->how == facts::CameLate::How::kTwice &&
@@ -163,7 +163,7 @@ class Selection {
             if (!is_required && !is_needed && !Matters(item)) continue;
             Item& copy = selected.emplace_back(item);
             copy.is_required = is_required || HasSubject(item) || is_violation_;
-            // That an old leader has not stepped down explains only what it goes on to do.
+            // An old leader that has not stepped down matters only if a client gets a wrong answer.
             if (item.Is<facts::Elected>() && !concerns_client_)
                 copy.As<facts::Elected>()->other_leaders.clear();
         }
@@ -172,9 +172,9 @@ class Selection {
     }
 
   private:
-    // The outcome is the first violation, stale read or stall, in this order. But a
-    // shrunk run goes on after a violation only to show what that does to state machines or
-    // clients.
+    // The outcome is the latest violation of State Machine Safety or linearizability, because a
+    // shrunk run continues past its first violation only to show such a consequence. Otherwise it
+    // is the first violation, or else the first stale read, or else the first stall.
     void FindOutcome() {
         using namespace facts;
         for (const Item& item : items_) {
@@ -204,7 +204,7 @@ class Selection {
                                     ViolatedProperty(*outcome_) == Property::kLinearizability);
     }
 
-    // The story ends with the outcome.
+    // The outline ends with the outcome, or with a later item that is needed to explain it.
     void FindEnd() {
         end_ = items_.size();
         if (outcome_ == nullptr) return;
@@ -216,7 +216,7 @@ class Selection {
         while (!is_end(items_[end_ - 1])) end_ -= 1;
     }
 
-    // Whether `item` has an entry of the outcome, or a rival for its index.
+    // Whether `item` has an entry at an index that the outcome is about.
     [[nodiscard]] bool HasSubject(const Item& item) const {
         return !item.Is<facts::Crashed>() &&
                std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
@@ -229,7 +229,7 @@ class Selection {
 
     [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
         if (HasSubject(item)) return true;
-        // No write has a part in it if leaders keep changing.
+        // Writes are irrelevant to a stall in which leaders keep changing.
         const auto* const stalled = outcome_ != nullptr ? outcome_->As<facts::Stalled>() : nullptr;
         const auto is_write = [](const NamedEntry& entry) {
             return entry.content.command() != nullptr;
@@ -238,7 +238,7 @@ class Selection {
             std::ranges::all_of(item.entries, is_write))
             return false;
         if (item.is_about_noops()) {
-            // A shrunk run's last note says that the cluster runs by itself from there on.
+            // After the last note the cluster runs by itself, and its no-ops are routine.
             return !is_violation_ && (item.Is<facts::Stuck, facts::HeldBack>() ||
                                       std::any_of(&item, items_.data() + items_.size(), IsNote));
         }
@@ -246,7 +246,7 @@ class Selection {
     }
 
     [[nodiscard]] bool ActionMatters(const Item& item) const {
-        // Equal writes can be told from retries only by their proposals.
+        // Only the requests distinguish two equal increments from one that was retried.
         if (item.Is<facts::Requested>()) return concerns_client_ && IsIncrement(item);
         return !item.Is(ActionKind::kSetting) && !item.Is(ActionKind::kTiming) &&
                !item.Is(ActionKind::kHold) && !item.Is(ActionKind::kMessageFault);
@@ -284,7 +284,7 @@ class Selection {
         return !item.is_minor;
     }
 
-    // Returns `NodeId{}` if the story has no leader of `term`.
+    // Returns `NodeId{}` if no item reports a leader of `term`.
     [[nodiscard]] NodeId WinnerOf(Term term) const {
         for (const Item& item : items_) {
             if (item.Is<facts::Elected>() && item.term == term) return item.server();
@@ -295,8 +295,8 @@ class Selection {
     // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
     [[nodiscard]] bool HasFocus() const { return is_violation_ || !subject_.empty(); }
 
-    // Whether an earlier step has told the same about the same write. A client that gets no reply
-    // sends its write again and again.
+    // Whether an earlier item says the same about the same write. A client that gets no reply sends
+    // its write again and again.
     [[nodiscard]] bool IsRetry(const Item& item) const {
         return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
             return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
@@ -305,8 +305,8 @@ class Selection {
         });
     }
 
-    // Whether `item` is the second append of a write, whose copies a picture of the logs shows.
-    // Only a run with a mark is known to have no two equal writes.
+    // Whether `item` is the second append of a write, which explains why the picture shows it
+    // twice. Only in a run with a `RuleMark` are two equal writes known to be a retry.
     [[nodiscard]] bool IsFirstRetryOfStall(const Item& item) const {
         const auto is_write = [](const Item& one) {
             return one.Is<facts::Appended>() && !one.entries.empty() &&
@@ -321,7 +321,7 @@ class Selection {
                std::count_if(items_.data(), &item, is_same_write) == 1;
     }
 
-    // Whether a leader steps down because of `candidacy`, before that has a winner.
+    // Whether a leader steps down because of `candidacy`, before anyone wins that election.
     [[nodiscard]] bool Deposes(const Item& candidacy) const {
         const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
             return item.Is<facts::SteppedDown, facts::Elected>();
@@ -341,8 +341,8 @@ class Selection {
         return false;
     }
 
-    // Whether another step says what came of `candidacy`. It must precede the next note, which may
-    // speak of the candidate's messages.
+    // Whether another item gives the result of `candidacy`. That item must precede the next note,
+    // because the note may mention the candidate's messages.
     [[nodiscard]] bool HasResult(const Item& candidacy) const {
         using namespace facts;
         const Item* const note = std::find_if(&candidacy, items_.data() + items_.size(), IsNote);
@@ -353,7 +353,7 @@ class Selection {
         });
     }
 
-    // The other voters that have the entry would repeat the same reason.
+    // Only the first such vote is listed: other voters with the entry would repeat its reason.
     [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
         return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
             return earlier.Is<facts::Voted>() && earlier.term == vote.term &&
@@ -367,7 +367,7 @@ class Selection {
     std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
     bool is_violation_ = false;
     bool concerns_client_ = false;  // The outcome is a wrong answer.
-    std::size_t end_ = 0;           // Of the story, in `items_`.
+    std::size_t end_ = 0;           // The outline uses only the items before this index.
 };
 
 // ---- Merging ----
@@ -403,7 +403,7 @@ void DropRepetitions(Items& items) {
     items = std::move(kept);
 }
 
-// After its last mark, a shrunk stall only goes round in a cycle. A few steps of that are enough.
+// After the last `RuleMark`, a stalled run only repeats a cycle. Keeps a few items of that cycle.
 void ShortenStall(Items& items) {
     constexpr std::ptrdiff_t kKeptCount = 5;
     const auto last_mark = std::find_if(items.rbegin(), items.rend(),
@@ -415,7 +415,7 @@ void ShortenStall(Items& items) {
     items.back().follows_omission = true;
 }
 
-// Whether `item` has nothing that a list of such facts would hide.
+// Whether `item` can be merged into a list ("S1 and S2 crashed") without losing information.
 bool IsListable(const Item& item) {
     const auto has_size = [](const NamedEntry& entry) {
         return entry.content.command() != nullptr && entry.content.command()->operation.size != 0;
@@ -438,7 +438,7 @@ bool IsListable(const Item& item) {
            std::ranges::none_of(item.entries, has_size);
 }
 
-// Returns whether `next` could be added to the servers or the entries that `item` lists.
+// Adds the servers or the entries of `next` to those that `item` lists. Returns false if it cannot.
 bool Enumerate(Item& item, const Item& next) {
     if (item.body.index() != next.body.index() || !IsListable(item) || !IsListable(next))
         return false;
@@ -457,7 +457,7 @@ bool Enumerate(Item& item, const Item& next) {
     return true;
 }
 
-// Returns whether `next` continues `item`, and could be added to it.
+// Merges `next` into `item` if it continues it, as a restart does a crash. Returns whether it did.
 bool Absorb(Item& item, const Item& next) {
     if (!item.bugs.empty()) return false;
     const auto* const crash = item.As<facts::Crashed>();
@@ -503,12 +503,12 @@ bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) 
     const std::span<const Item> later = UntilNextElection(items, item);
     const auto next = std::ranges::find_if(
         later, [](const Item& other) { return !other.Is<Replicated>() || !other.bugs.empty(); });
-    // Only the append gives the index, which tells no-ops and the entries of one commit apart.
+    // Keep the append of a no-op, or of one of several entries: only the append gives its index.
     return next != later.end() && commits(*next) && next->bugs.empty() && !next->is_anomaly() &&
            (item.Is<Replicated>() || (!item.is_about_noops() && next->entries.size() == 1));
 }
 
-// Whether another leader follows the one of `item`, and its entry is in no other log to the end.
+// Whether a leader is elected after the append `item`, and its entry never reaches another log.
 bool StaysAlone(const Item& item, const Items& all) {
     const std::span<const Item> later(std::ranges::upper_bound(all, item.event, {}, &Item::event),
                                       all.end());
@@ -520,7 +520,7 @@ bool StaysAlone(const Item& item, const Items& all) {
            std::ranges::none_of(later, may_spread);
 }
 
-// Says once how far an entry got, and in which logs it was overwritten.
+// Merges related items, so that one item lists all the logs that received or lost an entry.
 Items Merged(const Items& items, const Items& all) {
     using namespace facts;
     Items merged;
@@ -583,7 +583,7 @@ bool IsMarkOfOwnVote(const Item& item) {
            });
 }
 
-// Whether `item` prepares what follows it, and so begins a step.
+// Whether `item` sets up what follows it, and so belongs at the start of a step.
 bool LeadsIn(const Item& item) {
     using namespace facts;
     // A shrunk run has a proposal only beside its entry.
@@ -591,7 +591,7 @@ bool LeadsIn(const Item& item) {
     return item.is_action() || item.Is<CameLate, Voted, Campaigned, SteppedDown>();
 }
 
-// `step` has the items of the step so far, and is not empty.
+// Whether `item` begins a new step. `step` has the items of the current one, and is not empty.
 bool BeginsStep(const Item& item, std::span<const Item> step) {
     using namespace facts;
     constexpr std::ptrdiff_t kSentencesMax = 4;
@@ -614,7 +614,7 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     return !LeadsIn(previous) && (LeadsIn(item) || item.Is<Elected>());
 }
 
-// Like `BeginsStep`, for the panels of a summary.
+// Like `BeginsStep`, for the shorter steps of a summary; see `OutlineOptions::end_of_input`.
 bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOptions& options) {
     const bool is_full = panel.size() >= 2 || !DescribeFact(panel.back()).explanation.empty() ||
                          !DescribeFact(item).explanation.empty();
@@ -622,7 +622,7 @@ bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOpt
            options.end_of_input(panel.back().event) < item.event;
 }
 
-// Tells `items` in at most two sentences. The last item, which the picture shows, has its own.
+// Describes `items` in at most two sentences. The last item, which the picture shows, gets its own.
 LocalizedText TextOfPanel(std::span<const Item> items) {
     LocalizedText lead;
     for (const Item& item : items.first(items.size() - 1))
@@ -674,7 +674,7 @@ std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& opt
     Items items = Merged(Selection(all).Selected(), all);
     ShortenStall(items);
     DropRepetitions(items);
-    // The last notice covers all that is omitted before it.
+    // Keep only the last notice of an omission, which covers the earlier ones too.
     bool is_covered = false;
     for (auto item = items.rbegin(); item != items.rend(); ++item) {
         if (item->follows_omission && std::exchange(is_covered, true))

@@ -11,15 +11,15 @@
 
 namespace raft::explain {
 
-// Where a changed rule makes the difference.
+// An input in which a changed rule (an injected bug) makes a server deviate from correct Raft.
 struct RuleMark {
     Bug bug{};
     // The events [`first_event`, `last_event`] that happen at the time `at` belong to one input.
     EventId first_event = 0;
     EventId last_event = 0;
     Micros at = 0;
-    // The first of them that correct Raft does not have; 0 if the rule only leaves something out,
-    // or if any step of that input says more.
+    // The first of those events that correct Raft would not emit. It is 0 if the rule only omits
+    // something, or if that event is a disk write, which explains little.
     EventId event = 0;
     LocalizedText text{};              // That event in words, in case it has no fact; may be empty.
     std::optional<Message> message{};  // The input, if it is a message.
@@ -28,9 +28,9 @@ struct RuleMark {
 struct OutlineOptions {
     EventId after_event = 0;  // Earlier events only supply the names of entries.
     std::vector<RuleMark> marks{};
-    std::vector<Fact> notes{};  // Of the kind `facts::Noted`. These are always told.
-    // Returns the last event of the input that has this event. If it is set, the steps are the
-    // panels of a summary: each ends with an input, and has at most two sentences.
+    std::vector<Fact> notes{};  // Extra facts to include, of the kind `facts::Noted`.
+    // Returns the last event of the input that emitted the given event. If this is set, the steps
+    // are fit for a summary: each ends at the end of an input, and has at most two sentences.
     std::function<EventId(EventId)> end_of_input{};
 };
 

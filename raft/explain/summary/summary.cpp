@@ -16,11 +16,11 @@ namespace {
 
 // ---- Facts ----
 
-// Of a long run, a summary looks only at the last facts and intervals, and at its failures.
+// In a long run, a summary considers only the latest facts and intervals, and earlier failures.
 constexpr std::size_t kSummaryFactsMax = 1000;
 constexpr std::ptrdiff_t kIntervalsMax = 30;
 
-// Whether a summary may tell `event`, of which a `FactLog` has no fact, or not always.
+// Whether a summary may need a fact for `event`, although `FactLog` does not always record one.
 bool IsUnlogged(const Event& event) {
     if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
         return request->step == RequestStep::kRedirected ||
@@ -38,18 +38,18 @@ bool IsUnlogged(const Event& event) {
            NodeEventAs<SnapshotTaken>(event) != nullptr;
 }
 
-// The facts of a range of events.
 struct FactsOfRange {
     FactLog log{/*keeps_minor_facts=*/true};
-    std::vector<Fact> facts{};  // Those that a summary may tell, in order.
-    EventId after_event = 0;    // They are complete in (`after_event`, `last_event`].
+    std::vector<Fact> facts{};  // The facts that the summary may use, ordered by event.
+    EventId after_event = 0;    // `facts` is complete for (`after_event`, `last_event`].
     EventId last_event = 0;
     bool has_violation = false;
 };
 
-// Feeds `range.log` and adds the facts that it lacks.
+// Replays the range into `range.log`, and adds the facts that the log omits to `range.facts`.
 void ReplayFacts(History& history, FactsOfRange& range) {
-    // This many events are replayed at a time, and before the range for the names of its entries.
+    // The replay proceeds in slices of this many events. It starts up to one slice before the
+    // range, to learn the names of earlier entries.
     constexpr EventId kSliceEvents = 50'000;
     EventId seen = std::max(history.branches().front().fork_event,
                             range.after_event - std::min(range.after_event, kSliceEvents));
@@ -80,8 +80,8 @@ void DropRepeatedSnapshots(std::vector<Fact>& list) {
     });
 }
 
-// Returns the event after which a summary reads the run. A replay takes longer than the run did, so
-// without a violation it starts a bounded way before the last action.
+// Returns the event after which the summary reads the run. Replaying is slower than running, so a
+// long run without a violation is read only from `kLeadEventsMax` events before its last action.
 EventId StartOfReplay(History& history, EventId after_event, EventId last_event) {
     constexpr EventId kLeadEventsMax = 200'000;
     if (last_event - after_event <= kLeadEventsMax) return after_event;
@@ -111,7 +111,7 @@ FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_ev
             continue;
         list.push_back(fact);
     }
-    // The timing of a run is its point if that makes it stall.
+    // Timing settings are mentioned only if they have caused a stall.
     const bool tells_timing = std::ranges::any_of(list, [](const Fact& fact) {
         return fact.Is<Stalled>() &&
                (fact.As<Stalled>()->stall.cause == StallCause::kShortTimeout ||
@@ -147,7 +147,7 @@ FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_ev
 
 // ---- Intervals ----
 
-// The writes at `split_events` also begin an interval.
+// Divides `range` into intervals. The writes at `split_events` begin additional ones.
 std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& states,
                                      std::span<const EventId> split_events) {
     const auto committed_in = [](const Cluster& state) {
@@ -185,7 +185,7 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
                                  std::span<const EventId> split_events = {}) {
     const std::vector<RunInterval> intervals = IntervalsOf(range, context.states, split_events);
     std::vector<SummaryItem> items = ItemsOfIntervals(context, intervals);
-    // What is already so at the start did not happen in the range.
+    // Drop items that were already true at the start of the range.
     std::erase_if(items, [&](const SummaryItem& one) { return one.event <= range.after_event; });
     // Within one input, a commit comes before what follows from it, such as a reply or a snapshot.
     for (SummaryItem& item : items) {
@@ -201,7 +201,7 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
         auto outcome =
             ItemOfOutcome(context, intervals.back().end, last == items.rend() ? nullptr : &*last);
         if (!outcome) return items;
-        // A last fault that changes nothing else would give the same picture twice.
+        // A final fault and an outcome without marks would give two equal pictures, so merge them.
         if (!items.empty() && items.back().weight == SummaryItem::Weight::kContext &&
             items.back().undoes == 0 && !items.back().mark && !outcome->mark) {
             items.back().weight = SummaryItem::Weight::kAside;
@@ -212,8 +212,9 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
     return items;
 }
 
-// A run of one election or one write is told by its rounds, and one of a few writes by each write.
-// Sets `context.is_plain` and `context.tells_rounds`.
+// Like `ItemsOf`, but in more detail for a plain run: two to four writes are described one by one,
+// and otherwise the election or the last write is described round by round. Sets `context.is_plain`
+// and `context.tells_rounds`.
 std::vector<SummaryItem> ItemsInDetail(SummaryContext& context, const FactsOfRange& range) {
     std::vector<SummaryItem> items = ItemsOf(context, range);
     const auto is_main = [](const SummaryItem& item) {
@@ -242,7 +243,7 @@ std::vector<SummaryItem> ItemsInDetail(SummaryContext& context, const FactsOfRan
 // The items of one step. Its picture shows the state after the last.
 struct StepDraft {
     std::vector<SummaryItem> items{};
-    SummaryItem main{};  // The weightiest of those of the last input.
+    SummaryItem main{};  // The item with the highest weight in the step's last input.
     bool follows_omission = false;
 };
 
@@ -258,7 +259,7 @@ std::vector<StepDraft> DraftsOf(const std::vector<SummaryItem>& items, StateFind
         StepDraft& draft = drafts.back();
         if (item.weight >= draft.main.weight) {
             std::erase_if(draft.items, std::mem_fn(&SummaryItem::is_optional));
-            // A violation has no mark, and keeps that of the failure that reveals it.
+            // A violation has no mark of its own, so it inherits the mark of the preceding failure.
             const SummaryItem previous = std::exchange(draft.main, item);
             if (!item.mark && previous.weight == SummaryItem::Weight::kFailure)
                 draft.main.mark = previous.mark;
@@ -270,15 +271,15 @@ std::vector<StepDraft> DraftsOf(const std::vector<SummaryItem>& items, StateFind
     return drafts;
 }
 
-// An item keeps its own step only in a summary of at most this many.
+// Steps of this weight or less are merged away while the summary has more steps than the result.
 std::size_t StepCountFor(SummaryItem::Weight weight) {
     if (weight == SummaryItem::Weight::kAside) return 1;
     if (weight <= SummaryItem::Weight::kContext) return 3;
     return weight <= SummaryItem::Weight::kMajor ? 4 : 6;
 }
 
-// Leaves the step `i` to the next one, and returns true, if that can tell its items and, unless
-// it `may_hide` one, show them.
+// Removes step `i`, and moves its items, except optional ones, to the next step. Returns false and
+// does nothing if they do not fit there or, unless `may_hide`, if that step undoes one of them.
 bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide) {
     constexpr std::size_t kItemsMax = 4;
     // The notice of an omission takes the place of a step's clauses.
@@ -299,7 +300,7 @@ bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide)
     return true;
 }
 
-// Gives up the lightest and earliest steps first.
+// Shortens the summary, removing the steps with the lowest weight first, and earlier before later.
 void ReduceSteps(std::vector<StepDraft>& drafts) {
     using enum SummaryItem::Weight;
     for (const SummaryItem::Weight weight :
@@ -317,7 +318,7 @@ void ReduceSteps(std::vector<StepDraft>& drafts) {
     }
 }
 
-// Removes the clauses that only repeat one of `told_actions` from before the step's own input.
+// Removes the items that merely repeat one of `told_actions` from an input before the main item's.
 void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, StateFinder& states) {
     std::erase_if(draft.items, [&](const SummaryItem& item) {
         return item.weight < SummaryItem::Weight::kResult &&
@@ -326,7 +327,7 @@ void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, St
     });
 }
 
-// Splits each step that would tell an item only after a later one of `told_actions`.
+// Splits steps at `told_actions`, so that no item is described after an action that followed it.
 std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
                                           std::span<const EventId> told_actions,
                                           StateFinder& states) {
@@ -335,7 +336,7 @@ std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
     std::vector<StepDraft> parts;
     for (StepDraft& draft : drafts) {
         std::vector<SummaryItem>& items = draft.items;
-        // After an omission, a step tells only its main item.
+        // A step that follows an omission describes only its main item.
         while (!draft.follows_omission && items.size() > 1) {
             const auto action =
                 std::ranges::upper_bound(told_actions, end_of_input(items.front().event));
@@ -363,8 +364,9 @@ LocalizedText TextOfStep(const StepDraft& draft) {
     return last.reason.empty() ? result : JoinSentences(result, JoinAsClauses({last.reason}));
 }
 
-// Returns the first state from `state` on, and before the event `limit`, in which the followers
-// have applied what they are going to, if nothing else has changed by then. Otherwise, `state`.
+// Advances `state` to the last input in which a server applies an entry, so that the picture shows
+// up-to-date state machines. Stops before the event `limit`, and before any change of a log, a
+// role, a term, a leader's commitIndex or the servers that are up.
 Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
     const auto has_changed = [&](const Cluster& now) {
         return std::ranges::any_of(now.servers(), [&](const Server& server) {
@@ -415,7 +417,7 @@ Summary SummaryOfOutline(const FactLog& log, EventId after_event, StateFinder& s
             .shows_commit_indexes = true};
 }
 
-// Removes the capital of the sentence that starts at `start`.
+// Lowercases the first letter of the sentence at `start`, unless its first word is a name.
 void LowerFirstWord(std::string& text, std::size_t start) {
     // A name, such as "S1" or "CheckQuorum", has a digit or a second capital.
     const bool is_word =
@@ -454,8 +456,8 @@ std::string SubjectOfSentence(const LocalizedText& sentence) {
     return subject;
 }
 
-// Returns `sentence` without full stops and, unless it `is_first`, without its capital. It also
-// loses a leading `known_subject`.
+// Turns `sentence` into a clause: removes its full stops, a leading `known_subject` and, unless
+// `is_first`, its initial capital.
 LocalizedText AsClause(const LocalizedText& sentence, bool is_first,
                        std::string_view known_subject = "") {
     LocalizedText clause;
@@ -478,7 +480,7 @@ LocalizedText AsClause(const LocalizedText& sentence, bool is_first,
 
 LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences, const MsgId& last_joint) {
     LocalizedText clauses = AsClause(sentences.front(), /*is_first=*/true);
-    // "S1 resumed, and stepped down."
+    // Two clauses with the same subject name it once: "S1 resumed, and stepped down."
     std::string subject = SubjectOfSentence(sentences.front());
     if (sentences.size() != 2 || subject != SubjectOfSentence(sentences.back()) ||
         sentences.front().english().find_first_of(":;") != std::string::npos)

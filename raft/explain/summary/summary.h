@@ -1,5 +1,5 @@
-// The short form of a run: a few steps that end at its outcome. Figures, slides, videos and answer
-// keys all tell a run by such steps.
+// The summary of a run: a few steps that end at its outcome. Figures, slides, videos and answer
+// keys are all built from these steps.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,10 @@ struct SummaryStep {
     // Its events are [`first_event`, `last_event`]. Its picture shows the state after the last.
     EventId first_event = 0;
     EventId last_event = 0;
-    Micros at = 0;          // Of `last_event`.
+    Micros at = 0;          // The time of `last_event`.
     LocalizedText title{};  // "S3 catches up". Two steps may have the same title.
     LocalizedText text{};   // One or two sentences; in the outline of a counterexample, up to six.
-    // Not empty if a changed rule makes the difference here: what correct Raft does instead.
+    // What correct Raft does instead, if a changed rule takes effect in this step; otherwise empty.
     LocalizedText correct_text{};
     // Marks the step's main change: a box around entries, a note on servers, or arrows between
     // them. The entries need not be in adjacent logs, and may be in a snapshot.
@@ -28,19 +28,20 @@ struct SummaryStep {
 
 // The steps, and what the pictures of all of them should show.
 struct Summary {
-    std::vector<SummaryStep> steps{};  // In order of time, each at a different position.
-    bool shows_logs = false;           // If not, the run is about elections, and the ring shows it.
-    bool shows_messages = false;       // Some steps are the rounds of an election.
-    bool shows_commit_indexes = false;  // The point is who knows of a commit.
+    std::vector<SummaryStep> steps{};   // In order of time, each at a different position.
+    bool shows_logs = false;            // If false, the run is about elections: draw the ring.
+    bool shows_messages = false;        // Some steps are the rounds of an election.
+    bool shows_commit_indexes = false;  // It matters which servers know of a commit.
     bool shows_values = false;          // The state machines matter, as for a read or a retry.
 };
 
 // Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
 // times. A violation ends the summary. There are about four steps, and none if nothing notable has
 // happened. Only a counterexample that was saved as a script can have more than eight.
-// `told_actions` are the sorted events of actions that the caller tells as they happen. A later
-// step does not repeat these, unless it explains them. Unless it follows an omission, a step is
-// split at those that precede its main item, even if that makes more than eight.
+//
+// `told_actions` are the sorted events of actions that the caller describes itself. Later steps
+// repeat such an action only if they explain it. To keep the order of time, a step is split at any
+// such action before its main item (unless it follows an omission), which can exceed eight steps.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {});
 

@@ -1,9 +1,10 @@
-// The items of a run that a summary can show. Only the summary and the outline use this header.
+// The items of a summary. An item is one sentence, with a title and a mark, that a summary may
+// include. Only the summary and the outline use this header.
 //
-// Actions, elections and answers are read from facts. What becomes of entries is read from the
-// cluster's state, as the reader of a figure does: the run is divided into intervals at its actions
-// and elections, and the logs at the end of an interval are compared with those at its start. That
-// treats given entries, generated load and single writes alike.
+// Items about actions, elections and answers come from facts. Items about entries come from the
+// cluster's state: the run is divided into intervals at its actions and elections, and the logs at
+// the end of an interval are compared with those at its start. This works equally for entries from
+// the setup ("given" entries), generated load and single writes.
 #pragma once
 
 #include <cstdint>
@@ -17,31 +18,31 @@
 namespace raft::explain {
 
 struct SummaryItem {
-    // How much it deserves a step of its own, in ascending order. Without one, a detail or a round
-    // is left out, and any other item becomes a clause of the next step.
+    // How much an item deserves a step of its own, in ascending order. An item that gets no step is
+    // left out if it `is_optional`, and otherwise becomes a clause of the next step.
     enum class Weight : std::uint8_t {
-        kAside,  // A picture would show little.
-        kMinor,
-        kContext,
-        kReplyRound,  // It makes no sense without the round of its requests.
-        kRound,
-        kRoutine,
-        kMajor,
-        kResult,
-        kFailure,  // What correct Raft never does, or a client must never see.
+        kAside,       // A picture would show little, as for a changed setting.
+        kMinor,       // Not needed to follow the run, such as a client's request to read.
+        kContext,     // Background for later items, such as a crash or a partition.
+        kReplyRound,  // The replies that confirm a read; left out before their requests are.
+        kRound,       // One stage of an election, a write or a read, such as the voting.
+        kRoutine,     // An expected result, such as the commit of an entry that all voters have.
+        kMajor,       // An important change, such as a won election.
+        kResult,      // An outcome of the run, such as an overwritten entry or a stuck leader.
+        kFailure,     // What correct Raft never does, or a client must never see.
     };
 
     Weight weight = Weight::kAside;
-    EventId event = 0;  // Its texts and its mark are true of the state after this event.
+    EventId event = 0;  // The texts and the mark describe the state after this event.
     LocalizedText title{};
     LocalizedText brief{};     // A sentence that can become a clause.
     LocalizedText sentence{};  // If not empty, it replaces `brief` at the end of a step.
     LocalizedText reason{};    // A further sentence, for a step that has room.
     std::optional<Annotation> mark{};
-    // The `event` of an item that this one makes invisible, as a restart does a crash; or 0.
+    // The `event` of an earlier item whose effect this one hides (a restart hides a crash), or 0.
     EventId undoes = 0;
-    bool is_commit = false;        // Of commands.
-    bool is_about_values = false;  // Only the state machines show it.
+    bool is_commit = false;        // It reports the commit of client commands.
+    bool is_about_values = false;  // Its effect is visible only in the state machines.
 
     [[nodiscard]] bool is_optional() const {
         return weight == Weight::kMinor || weight == Weight::kReplyRound ||
@@ -54,11 +55,11 @@ class StateFinder {
   public:
     explicit StateFinder(const History& history) : history_(history) {}
 
-    // Return the state after and before the input that has emitted `event`, but none before the end
-    // of the setup.
+    // Return the state after, or before, the input that emitted `event`. Neither returns a state
+    // earlier than the end of the setup.
     [[nodiscard]] Cluster After(EventId event);
     [[nodiscard]] Cluster Before(EventId event);
-    // Returns the messages that have met this `fate` in that input.
+    // Returns the messages that had this `fate` in the input that emitted `event`.
     [[nodiscard]] std::vector<Message> MessagesOf(EventId event, MessageFate fate);
     // Returns the state at the end of the branch, which may lie beyond the summary.
     [[nodiscard]] Cluster Last();
@@ -81,49 +82,51 @@ class StateFinder {
 struct SummaryContext {
     StateFinder& states;
     std::span<const Fact> facts;  // Ordered by `Fact::event`.
-    Term last_given_term = 0;     // Of the entries that the logs have after the setup.
+    Term last_given_term = 0;     // The highest term of any entry at the end of the setup.
     bool shows_logs = false;
     bool is_plain = false;      // The run is one election, or writes that simply commit.
-    bool tells_rounds = false;  // Of that election, or of the last write.
+    bool tells_rounds = false;  // That election, or the last write, is shown round by round.
 
-    // Whether `entry` only serves the protocol. A given entry without a command is not a no-op.
+    // Whether `entry` opens a session or is a leader's no-op. Given entries without a command look
+    // like no-ops, but do not count.
     [[nodiscard]] bool IsBookkeeping(const Entry& entry) const {
         return entry.open_session() != nullptr || (entry.is_noop() && entry.term > last_given_term);
     }
-    // Whether the log, or one of the cluster's, has any other entry or a snapshot.
+    // Whether the log (or any log of the cluster) has a snapshot or an entry beyond bookkeeping.
     [[nodiscard]] bool HasEntriesToShow(const Log& log) const;
     [[nodiscard]] bool HasEntriesToShow(const Cluster& state) const;
     // Returns "x=1 and y=2", or "entries 3 to 9". REQUIRES: `first` <= `last`.
     [[nodiscard]] LocalizedText NameEntries(const Log& log, Index first, Index last) const;
 };
 
-// A part of a run in which no leader is elected and nobody intervenes, except by writing.
+// A part of a run without a won election, a snapshot, or any action other than a write.
 struct RunInterval {
     Cluster start;
     Cluster end;
     std::span<const Fact> facts{};
-    Index committed_before = 0;   // The last index that any server had committed before it.
-    bool is_interrupted = false;  // A fault, an election or the end of the run follows.
+    Index committed_before = 0;   // The highest index that any server had committed at `start`.
+    bool is_interrupted = false;  // A crash, a cut, a won election or the run's end follows.
 };
 
 // Both return their items in any order.
 [[nodiscard]] std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context);
 [[nodiscard]] std::vector<SummaryItem> ItemsOfIntervals(const SummaryContext& context,
                                                         std::span<const RunInterval> intervals);
-// Returns what remains to be said of the final state `end`, if `last` is the last item so far.
+// Returns a closing item about the final state `end`, if one is needed. `last` is the last item so
+// far that is not optional, or null.
 [[nodiscard]] std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context,
                                                        const Cluster& end, const SummaryItem* last);
 
 [[nodiscard]] bool BeginsInterval(const Fact& fact);
-// Returns the event that a `facts::Reported` tells, or the effect of an action; or else null.
+// Returns the event of a `facts::Reported` or the `effect` of a `facts::Acted`; otherwise null.
 [[nodiscard]] const Event* ReportedEvent(const Fact& fact);
-// Returns that event if it is this kind of node event, or else null.
+// Returns the body of `ReportedEvent(fact)` if it is a node event of type `Body`; otherwise null.
 template <class Body>
 [[nodiscard]] const Body* ReportedNodeEvent(const Fact& fact) {
     const Event* const event = ReportedEvent(fact);
     return event != nullptr ? NodeEventAs<Body>(*event) : nullptr;
 }
-// Returns the step of a request that `fact` reports if it is `step`, or else null.
+// Returns the body of `ReportedEvent(fact)` if it is this `step` of a request; otherwise null.
 [[nodiscard]] const RequestEvent* ReportedRequest(const Fact& fact, RequestStep step);
 
 // A box lists each of its entries, so a step marks a longer range with a note on its servers.
@@ -131,15 +134,16 @@ constexpr Index kBoxedMax = 64;
 // Returns a box around the entries [`first`, `last`] of `servers`, or the last `kBoxedMax` + 1.
 [[nodiscard]] Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
                                    LocalizedText label);
-// Adds such entries of one more server to `box`.
+// Adds the entries [`first`, `last`] of `server` to `box`, with the same limit.
 void ExtendBox(Annotation& box, NodeId server, Index first, Index last);
 [[nodiscard]] Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label);
 [[nodiscard]] Annotation ArrowBetween(ScreenTargets from, ScreenTargets to, LocalizedText label);
-// Returns the voters of `leader` that have its entry at `index`, and "on 2 of 3" for them.
+// `VotersWith` returns the voters that have the entry of `leader` at `index`. `BoxAroundCopies`
+// boxes the entries on the voters that have `last`, with a label such as "on 2 of 3".
 [[nodiscard]] std::vector<NodeId> VotersWith(const Cluster& state, NodeId leader, Index index);
 [[nodiscard]] Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first,
                                          Index last);
-// Whether those voters are a majority of its latest configuration.
+// Whether the result of `VotersWith` is a majority of the latest configuration of `leader`.
 [[nodiscard]] bool IsOnMajority(const Cluster& state, NodeId leader, Index index);
 inline constexpr MsgId kJointWithAnd = _("{clause}, and {next}");
 // Returns one sentence that has `sentences` as its clauses.

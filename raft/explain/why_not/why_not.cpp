@@ -110,7 +110,7 @@ std::optional<Micros> TimeToGoal(Cluster copy, const Goal& goal, Micros limit,
     return copy.now() - start;
 }
 
-// The same, if that is soon and needs no other leader first.
+// `TimeToGoal` within two election timeouts, and without a new leader.
 std::optional<Micros> TimeToImminentGoal(const Cluster& cluster, const Goal& goal) {
     return TimeToGoal(cluster, goal, 2 * cluster.options().node.election_timeout_max, 0);
 }
@@ -225,7 +225,7 @@ void Analyze(Analysis& why, const Goal& goal) {
     CheckNeededServers(why, goal);
     // While terms keep rising, nothing else has time to finish.
     const StallDetector& stalls = why.sim.stall_detector;
-    // Elections that have not deposed the current leader are no reason.
+    // Failed elections are no obstacle while a leader is running.
     const bool is_churning = stalls.LeaderChurnContinues(why.sim) ||
                              (stalls.failed_election_count() > 2 && !RunningLeader(why.cluster));
     const bool is_explained = why.HasObstacle([](Obstacle::Kind kind) { return kind <= kRefuses; });
@@ -233,14 +233,14 @@ void Analyze(Analysis& why, const Goal& goal) {
         (is_churning && !is_explained && goal.kind != Goal::Kind::kVote))
         ExplainDisruption(why);
     CheckSettings(why, goal);
-    // A fault or a missing leader is no reason if the decisive message has already been sent.
+    // A fault or a missing leader is no obstacle if the decisive message has already been sent.
     const bool blames_fault = why.HasObstacle([](Obstacle::Kind kind) {
         return kind <= kHeld || kind == kFailingDisk || kind == kScheduledCrash ||
                kind == kNoLeader || kind == kNotAsked;
     });
     if (const auto time = blames_fault ? TimeToImminentGoal(why.cluster, goal) : std::nullopt) {
         why.preconditions.clear();
-        if (goal.kind == Goal::Kind::kVote) why.answer = {};  // It was one of those obstacles.
+        if (goal.kind == Goal::Kind::kVote) why.answer = {};  // It named a cleared obstacle.
         why.AddPrecondition(_("Only time must pass."), {});
         why.AddObstacle({kTime}, _("It will happen in {time}."), {Time("time", *time)});
     }

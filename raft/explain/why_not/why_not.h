@@ -1,8 +1,8 @@
 // The "why not" analysis: lists the preconditions of a goal and what currently blocks each.
 //
-// It reuses the protocol's own decisions: a copy of the voter judges a vote, the configuration a
-// majority, `JudgeCommit` a commit, and the leader a membership change. Its checks for faults
-// are those of raft/sim/monitors/diagnosis.h, and why_not_analysis.h lists its parts.
+// It reuses the protocol's own decisions: a copy of the voter judges a vote, the configuration
+// judges a majority, `JudgeCommit` a commit, and the leader a membership change. The checks for
+// faults come from raft/sim/monitors/diagnosis.h. why_not_analysis.h lists the parts.
 //
 // Every sentence needs an experiment in tests/raft/explain/why_not/why_not_claims.h.
 #pragma once

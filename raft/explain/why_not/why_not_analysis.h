@@ -1,4 +1,4 @@
-// What the parts of `why not` share: the answer under construction, and each other's steps.
+// Internals of `why not`: the analysis in progress, and the functions that add to it.
 //
 // An `Explain` or `Require` function adds preconditions. A `Check` function adds an obstacle to the
 // latest precondition if it finds one, and a `Report` function adds one that its caller has found.
@@ -76,7 +76,7 @@ FormatArg Quorum(const Analysis& why, NodeId server, Need need);
 
 // ---- Servers, links and disks: why_not_faults.cpp ----
 
-// Whether a changed rule gives `server` another quorum for `need` than a majority of its voters.
+// Whether a changed rule makes the quorum of `server` for `need` differ from a majority.
 [[nodiscard]] bool HasChangedQuorum(const Analysis& why, NodeId server, Need need);
 // Whether the existing voters that pass `test` are enough for `server`, by the rules that it has.
 [[nodiscard]] bool HasQuorum(const Analysis& why, NodeId server, Need need,
@@ -84,46 +84,45 @@ FormatArg Quorum(const Analysis& why, NodeId server, Need need);
 // The same for `voters`, which is sorted.
 [[nodiscard]] bool IsQuorum(const Analysis& why, NodeId server, Need need,
                             const std::vector<NodeId>& voters);
-// Names those of `bugs` that this server has.
+// Reports those of `bugs` that are injected into this server.
 void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs);
 // The existing voters in the configuration of `server`.
 [[nodiscard]] std::vector<NodeId> VotersFor(const Analysis& why, NodeId server);
-// Names what will stop this server at its next write.
+// Reports a fault that will stop this server at its next disk write.
 void CheckNextWrite(Analysis& why, NodeId id);
-// Names this server if it is down or paused, or will crash even if it writes nothing.
+// Reports this server if it is down or paused, or will crash even if it writes nothing.
 void CheckStopped(Analysis& why, NodeId id);
 void RequireRunning(Analysis& why, NodeId id);
-// Names the clock of this server, if it is much too slow or, unless `check_too_slow`, much too
-// fast.
+// Reports the clock of this server if it is much too slow (`check_too_slow`) or else much too fast.
 void CheckClock(Analysis& why, NodeId id, bool check_too_slow);
-// Names the election timeout of this server, if it is shorter than the others and too short.
+// Reports the election timeout of this server, if it is shorter than the others and too short.
 void CheckOwnTimeout(Analysis& why, NodeId id);
-// Names the disk of this server, if it is slow, hung or failing.
+// Reports the disk of this server, if it is slow, hung or failing.
 void CheckDisk(Analysis& why, NodeId id);
-// What keeps the requests of `from`, or the replies of `to`, from arriving in time.
+// Reports what keeps the requests of `from`, or the replies of `to`, from arriving in time.
 void CheckLink(Analysis& why, NodeId from, NodeId to, Need need = Need::kAcknowledgement);
 // For a leader that the option leader-disk makes wait for its own slow disk.
 void RequireOwnDisk(Analysis& why, NodeId leader, const RuleCitation& source);
 
 // ---- The goals leader, stable and vote: why_not_leader.cpp ----
 
-// By term, vote and log alone: the timers of a server that is not running mean nothing.
+// Judges a vote by term, votedFor and log alone, since a stopped server's timers are meaningless.
 [[nodiscard]] VoteJudged ByBallot(const Analysis& why, NodeId voter, NodeId candidate, Term term);
 void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgement);
 // The short answers to "why not S1 leader" and "why not leader".
 [[nodiscard]] LocalizedText WhetherItCanWin(const Analysis& why, NodeId id);
 [[nodiscard]] LocalizedText WhoCanWin(const Analysis& why);
-// Whether a pause would hold up unchanged Raft: `subject` is paused, or another server is and
+// Whether a pause would block even correct Raft: `subject` is paused, or another server is and
 // `subject` reaches no running majority. Without a subject, that must hold for every server.
 [[nodiscard]] bool WaitsForPausedServer(const Cluster& cluster, NodeId subject);
-// Returns a server with few obstacles, on which to explain an election. It is no prediction.
+// Returns a server with few obstacles, as the example for an election. It need not be the winner.
 [[nodiscard]] NodeId ExampleCandidate(const Analysis& why);
 void ReportNonVoter(Analysis& why, NodeId id, NodeId observer);
 // `must_be_this_server` means that the goal requires this particular server to be elected.
 void RequireCandidacy(Analysis& why, NodeId id, bool must_be_this_server);
 // For a server that must time out or, as leader, send a heartbeat.
 void CheckHeldTimer(Analysis& why, NodeId id);
-// Returns false unless this server acts as leader although it has been replaced.
+// Reports and returns whether this server acts as leader although it has been replaced.
 bool CheckReplaced(Analysis& why, NodeId id);
 // `must_be_this_server` is false if `id` is only an example.
 void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server);
@@ -136,7 +135,7 @@ std::optional<NodeId> RequireLeader(Analysis& why, NodeId preferred = {});
 bool CheckNewerTerm(Analysis& why, NodeId id, NodeId leader);
 // If the leader is cut off from a majority, explains why the others do not replace it.
 void ExplainTakeover(Analysis& why, NodeId leader);
-// Names what can depose a leader.
+// Reports what can depose a leader.
 void ExplainDisruption(Analysis& why);
 
 // ---- The goals commit, applied and member: why_not_commit.cpp ----
@@ -144,8 +143,7 @@ void ExplainDisruption(Analysis& why);
 // `needs_disk_write`: an entry must be saved, too; otherwise heartbeats are enough.
 void RequireQuorumContact(Analysis& why, NodeId leader, const RuleCitation& source,
                           bool needs_disk_write = true);
-// Only after a lost disk or with an injected bug: the leader lacks what this server has
-// committed.
+// Reports that the leader lacks what this server has committed, which takes a lost disk or a bug.
 void CheckDiverged(Analysis& why, NodeId id, NodeId leader);
 // Reports and returns whether the entry of `id` at `index` conflicts with a committed one, or
 // follows such an entry.

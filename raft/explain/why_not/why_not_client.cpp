@@ -26,7 +26,7 @@ bool IsForwardable(const Analysis& why, const Request& request) {
     return why.options.forward_to_leader && (!request.read_mode || request.is_leader_only);
 }
 
-// Gives the request to a copy of the server.
+// Tries the request on a copy of the server.
 bool WouldAccept(const Analysis& why, NodeId id, const Request& request) {
     Node copy = why.NodeOf(id);
     if (!request.read_mode) return copy.Propose(request.payload).accepted;
@@ -38,7 +38,7 @@ bool WouldAccept(const Analysis& why, NodeId id, const Request& request) {
     return std::ranges::none_of(ready.reads, &ReadState::failed);
 }
 
-// For a request that `id` has yet to handle.
+// Reports why `id` would reject a request that it has not handled yet.
 void CheckReceiver(Analysis& why, NodeId id, const Request& request, RequestOrigin origin) {
     if (!why.cluster.server(id).up() || WouldAccept(why, id, request)) return;
     const auto leader = why.NodeOf(id).leader();
@@ -55,7 +55,7 @@ void CheckReceiver(Analysis& why, NodeId id, const Request& request, RequestOrig
     }
 }
 
-// For a request that is sent only once: whether it will be, or has been, turned down.
+// For a request that is sent only once, reports whether it will be, or has been, rejected.
 void CheckAcceptance(Analysis& why, const Request& request) {
     why.AddPrecondition(_("The request must reach a server that accepts it."), {}, kNeedsClient);
     for (const ClientMessage& message : why.sim.clients.message_slots()) {
@@ -100,7 +100,7 @@ NodeId ContactOf(const Analysis& why, const Request& request) {
     return *leader;
 }
 
-// What has lost, or would stop, the request or its reply.
+// Reports the faults that have lost, or would stop, the request or its reply.
 void CheckClientLink(Analysis& why, const Request& request) {
     why.AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
     const auto report = [&](Obstacle::Kind kind, const ClientHop& hop, const MsgId& text) {

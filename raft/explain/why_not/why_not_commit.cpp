@@ -29,8 +29,7 @@ constexpr RuleCitation kNeedsChange{
 constexpr RuleCitation kNeedsCatchUp{
     _("A new server catches up on the log before it becomes a voter."), "§6", "§4.2.1"};
 
-// Reports what blocks the voters that have not `has_answered`, unless a quorum remains
-// without them.
+// Reports what blocks the voters that have not answered, unless a quorum remains without them.
 template <class Test>
 void CheckUnreached(Analysis& why, NodeId leader, Need need, const Test& has_answered) {
     const bool needs_disk_write = need == Need::kAcknowledgement;
@@ -47,11 +46,11 @@ void CheckUnreached(Analysis& why, NodeId leader, Need need, const Test& has_ans
         if (why.obstacles().size() == old_obstacle_count) unblocked_voters.push_back(id);
     }
     if (IsQuorum(why, leader, need, unblocked_voters)) why.obstacles().clear();
-    // The citation states Raft's own rule.
+    // The citation describes correct Raft, so it does not apply to a changed quorum.
     if (HasChangedQuorum(why, leader, need)) why.preconditions.back().citation = {};
 }
 
-// Whether a quorum has `has_answered`, or could without first catching up.
+// Whether a quorum of voters has answered, or could answer without first catching up.
 template <class Test>
 bool HasCurrentQuorum(const Analysis& why, NodeId leader, const Test& has_answered) {
     return HasQuorum(why, leader, Need::kAcknowledgement, [&](NodeId id) {
@@ -300,7 +299,7 @@ void CheckDiverged(Analysis& why, NodeId id, NodeId leader) {
     const Node& node = why.NodeOf(id);
     const Index index = node.commit_index();
     const auto leader_term = why.NodeOf(leader).log().TermAt(index);
-    // Anybody else's uncommitted entry is simply outdated.
+    // An uncommitted entry of anyone but a current leader may simply be outdated.
     const bool leader_is_authoritative = index <= why.NodeOf(leader).commit_index() ||
                                          (why.NodeOf(leader).leading() != nullptr &&
                                           node.current_term() <= why.NodeOf(leader).current_term());

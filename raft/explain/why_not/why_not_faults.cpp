@@ -76,7 +76,8 @@ FormatArg Time(std::string_view name, Micros duration) {
             PrintDuration(duration < kMillisecond ? duration : duration - duration % kMillisecond)};
 }
 
-// Returns how many of `voters`, a half of its configuration, `node` needs, and which of them count.
+// Returns how many of `voters` `node` needs, and which of them count. In a joint configuration,
+// `voters` is the old or the new set.
 static std::pair<std::size_t, std::vector<NodeId>> QuorumAmong(std::vector<NodeId> voters,
                                                                const Node& node, Need need) {
     const BugSet& bugs = node.options().bugs;
@@ -157,7 +158,7 @@ void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs
             return one.text.english() == rule.text.english();
         });
         why.obstacles().push_back(rule);
-        why.preconditions.back().citation = {};  // It states Raft's own rule.
+        why.preconditions.back().citation = {};  // It describes correct Raft.
     }
 }
 

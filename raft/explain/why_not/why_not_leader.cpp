@@ -90,7 +90,7 @@ std::vector<NodeId> CountedVoters(const Analysis& why, NodeId id) {
     return voters;
 }
 
-// Returns the votes that the log of `id` can get it in a new term.
+// Returns the voters that would accept the log of `id` in a new term.
 std::vector<NodeId> VotesByLog(const Analysis& why, NodeId id, bool connected_only) {
     std::vector<NodeId> voters = CountedVoters(why, id);
     std::erase_if(voters, [&](NodeId voter) {
@@ -287,7 +287,7 @@ void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
     if (IsPassiveVoter(why, id))
         return CheckChangedRules(why, id,
                                  {Bug::kFirstServerCampaigns, Bug::kRemovedNeverCampaigns});
-    // No other server can stand in for this one.
+    // With this bug, no other server can campaign in place of this one.
     if (!must_be_this_server && !why.Met())
         CheckChangedRules(why, id, {Bug::kFirstServerCampaigns});
     if (node.role() == Role::kPreCandidate)
@@ -415,7 +415,7 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
     } else if (!has_changed_ballot) {
         citation = kNeedsBallot;
     }
-    // Raft's own rules would not reject these two.
+    // Correct Raft would grant the vote in these two cases.
     const Ballot& ballot = judgement.voter_state;
     if (judgement.verdict == VoteVerdict::kLogBehind && candidacy.last_log_id >= ballot.last_log_id)
         CheckChangedRules(why, voter, {kStrictlyLongerLog, kLongerLogWins, kLastTermAndLength});
@@ -429,7 +429,7 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
     if (!MayCampaign(why, id))
         return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
                           {A(id)});
-    // Then no log would help.
+    // If even all voters are too few for the changed quorum, the log is irrelevant.
     if (HasChangedQuorum(why, id, Need::kVote) &&
         !IsQuorum(why, id, Need::kVote, VotersFor(why, id)))
         return {};
@@ -486,7 +486,7 @@ LocalizedText WhoCanWin(const Analysis& why) {
                         : _("These servers can reach a majority that accepts their logs, "
                             "and so can win an election: {servers}."),
         {{"servers", PrintSet(winners)}});
-    // The user is watching these campaigns, but the rest of the answer is about a possible winner.
+    // Also explain the visible candidates that cannot win; the rest is about a possible winner.
     for (const Server& server : why.cluster.servers()) {
         if (!winners.empty() && IsCandidateBehind(why, server.id()))
             text = JoinSentences(text, WhetherItCanWin(why, server.id()));
