@@ -18,7 +18,7 @@ namespace raft::sim {
 // ---- Sessions ----
 //
 // A command is executed at most once because only one session can execute it: every copy names the
-// session that the first one did, and a session that is opened later rejects it.
+// same session as the first, and a session that is opened later rejects it.
 
 std::shared_ptr<const Payload> InSession(std::shared_ptr<const Payload> command,
                                          Index session_index) {
@@ -430,7 +430,7 @@ void Clients::DelayMessage(Simulation& sim, Slot slot, Micros delay) {
 }
 
 void Clients::OnHoldsChanged(Simulation& sim) {
-    // A reply that arrives at once can cause new messages, which already have the right state.
+    // Collect first: a reply that is delivered at once can create messages, which need no update.
     std::vector<std::pair<MessageId, Slot>> changed;
     for (Slot slot = 0; slot < messages_.slots().size(); ++slot) {
         const ClientMessage& message = messages_[slot];
@@ -510,7 +510,7 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
             return OnRejected(sim, *request, reply);
         case RequestStatus::kLost:
         case RequestStatus::kFailed:
-            // Otherwise the request stays pending, and the retry timer resends it.
+            // A request that allows retries stays pending, and the retry timer resends it.
             if (request->is_single_attempt) FinishRequest(sim, *request, reply);
             return;
         default:
@@ -602,7 +602,7 @@ void Clients::SuspendLoadIfStalled(const Simulation& sim, const Request& timed_o
 
 void Clients::ResumeLoad(Simulation& sim) {
     if (std::exchange(load_probe_id_, 0) == 0) return;
-    // They wait for another timeout, because many are in the log and about to be answered.
+    // Wait another timeout before retrying: many requests are in the log and about to be answered.
     for (const Request& request : requests_) {
         if (request.is_generated_load && request.waiting()) StartRetryTimer(sim, request);
     }
@@ -759,7 +759,7 @@ Status Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional
     load_.cause = sim.command_event;
     if (load_.commands_per_second == 0) return Status::Ok();
     ResumeLoad(sim);
-    // The user tells the client where to start. From then on it must find the leader itself.
+    // Point the client at the current leader. From then on it must find the leader itself.
     ChooseServerForUser(sim, ClientOf(ClientId{1}));
     sim.event_queue.Add(sim.now, QueueItem::Kind::kLoad, 0, load_.generation);
     return Status::Ok();
@@ -871,8 +871,8 @@ void Clients::SendReply(Simulation& sim, const Reply& reply, std::optional<NodeI
 }
 
 // A leader appends retries like new requests, and the session discards them when they are applied
-// (§6.3). So that a log that cannot commit stays bounded, it appends only so many copies of a
-// request that it can recognize, which excludes commands without a session.
+// (§6.3). To bound a log that cannot commit, the leader appends a limited number of copies of a
+// request. It cannot recognize copies of a command without a session.
 static bool HasEnoughCopies(const Server& server, const Request& request) {
     constexpr std::uint32_t kCopiesMax = 10;
     if (request.attempt_count <= kCopiesMax || server.node().leading() == nullptr) return false;
@@ -933,7 +933,7 @@ void Clients::AfterRequest(Simulation& sim, Server& server, const InputHead& inp
         return SendReply(sim, reply);
     }
     if (HasEnoughCopies(server, *request)) {
-        // The reply for the newest copy goes to this attempt, which may have come another way.
+        // Send the newest copy's reply to this attempt, which may have a different forwarder.
         std::vector<UnansweredRequest>& pending = server.pending_requests_;
         const auto newest = std::ranges::find(pending.rbegin(), pending.rend(), request->id,
                                               &UnansweredRequest::request_id);
@@ -1039,7 +1039,7 @@ void Clients::ForwardOrReject(Simulation& sim, Request& request, RequestOrigin o
 
 bool Clients::IsLostOnLink(const Simulation& sim, NodeId from, NodeId to) {
     if (sim.network.IsCut(from, to)) return true;
-    // As for messages, there is no random loss under manual delivery.
+    // As with Raft messages, there is no random loss under manual delivery.
     return sim.options.request_mode == DriveMode::kAuto &&
            DrawChance(client_rng_, sim.network.LossOf(from, to, sim.options));
 }
@@ -1047,7 +1047,7 @@ bool Clients::IsLostOnLink(const Simulation& sim, NodeId from, NodeId to) {
 void Clients::RelayReply(Simulation& sim, const ClientMessage& message) {
     Reply reply = message.content;
     const NodeId forwarder = std::exchange(reply.origin.forwarder, NodeId{});
-    // There is none if the forwarder has crashed since, or has already relayed a reply.
+    // The record is gone if the forwarder has crashed since, or has already relayed a reply.
     const auto forwarded = std::ranges::find_if(forwarded_requests_, [&](const auto& candidate) {
         return candidate.request_id == reply.request_id && candidate.forwarder == forwarder &&
                !candidate.reply;

@@ -20,8 +20,8 @@ enum class Knowledge : std::uint8_t {
     kLogs,         // Log entries and commit indexes.
     kAllMessages,  // Every message, with its latency.
     // What no imported trace has: options, configurations, disks, state machines, client requests,
-    // the fields of messages, and the rules that the servers applied. Without it, a server's term
-    // is 0 until the trace gives another.
+    // the fields of messages, and the rules that the servers applied. In a trace, a server's term
+    // is 0 until the trace reports it.
     kInternals,
     kTimersAndProgress,  // Timers, and a leader's nextIndex and matchIndex. A drawing lacks these.
 };
@@ -56,7 +56,7 @@ class Cluster {
     [[nodiscard]] Micros now() const { return sim_.now; }
     // The current position in the run. `Position::action_count` is left for the caller to count.
     [[nodiscard]] Position position() const;
-    // The latest round and the latest input.
+    // Tracks the latest round and the latest input; see rounds.h.
     [[nodiscard]] const RoundTracker& rounds() const { return sim_.rounds; }
     // Returns and clears the error of a command scheduled with `at`. `Do` returns that error itself
     // for `run` and `step`.
@@ -141,11 +141,9 @@ class Cluster {
     [[nodiscard]] const std::vector<StallEvent>& stalls() const {
         return sim_.stall_detector.all();
     }
-    // Number of messages delivered so far.
     [[nodiscard]] std::uint64_t delivered_count() const { return sim_.delivered_count; }
     // The leader with the highest term among the servers that are up, including paused ones.
     [[nodiscard]] std::optional<NodeId> leader() const { return sim_.servers.leader(); }
-    // The highest term of any server.
     [[nodiscard]] Term highest_term() const { return sim_.servers.highest_term(); }
     // Whether `predicate` holds now or, for a predicate about events (`IsEventPredicate`), whether
     // one ever occurred.

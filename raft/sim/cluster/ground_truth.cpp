@@ -20,7 +20,7 @@ EntryId FirstLostEntry(const Simulation& sim, const Server& server, const LogCha
         return term ? EntryId{*term, index} : EntryId{};
     };
     if (change.reason == LogReason::kConflict) return old_entry(change.first_changed_index);
-    // A snapshot does not list its entries. They are the committed ones, unless a bug has acted.
+    // A snapshot does not list its entries. Barring bugs, they are the committed entries.
     const EntryId last_included = server.node().log().base();
     const Log& committed_log = sim.safety_monitor.committed_log();
     const auto is_lost = [&](EntryId entry) {
@@ -101,7 +101,7 @@ GroundTruth GroundTruthOfLogChange(const Simulation& sim, const Server& server,
 }
 
 ServerMask MiscountedReplicas(const Simulation& sim, const Log& log, const CommitAdvanced& commit) {
-    // While Log Matching holds, the last entry stands for all.
+    // While Log Matching holds, it is enough to compare the last entry.
     const Index first = sim.safety_monitor.violations().empty() ? commit.to : commit.from + 1;
     ServerMask miscounted = 0;
     for (std::uint32_t bit = 0; bit < 64 && commit.stored_by_mask >> bit != 0; ++bit) {

@@ -16,7 +16,7 @@ namespace raft::sim {
 // messages in flight, queued inputs, pending disk writes, client requests and the event queue.
 // Takes time linear in their number.
 [[nodiscard]] std::size_t BacklogBytes(const Simulation& sim);
-// Room for some 300,000 messages. A `History` does not simulate further beyond it.
+// Room for some 300,000 messages. A `History` stops simulating when the backlog exceeds it.
 constexpr std::size_t kBacklogBytesMax = std::size_t{64} << 20U;
 [[nodiscard]] Status BacklogTooLarge();
 

@@ -7,8 +7,8 @@
 namespace raft::sim {
 
 void SendMessage(Simulation& sim, Message&& message, EventId cause, EventId input_event) {
-    // A `History` stops well before this many messages wait, but the copies on which searches run
-    // cannot stop. Their network discards further messages, as a real one with full buffers does.
+    // A `History` stops well before this many messages wait, but searches run on copies of the
+    // cluster that have no such limit. Discard further messages, as a full buffer would.
     constexpr std::size_t kInFlightMax = 1'000'000;
     if (sim.network.size() >= kInFlightMax) return;
     const Network::Slot slot = sim.network.Send(std::move(message), sim.now, sim.options);

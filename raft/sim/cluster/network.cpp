@@ -217,10 +217,10 @@ void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
         transmitters_.resize(std::size_t{server_count_} * server_count_);
     Transmitter& link = transmitters_[in_flight.link_index];
     const std::uint64_t payload_size = PayloadSize(message);
-    // If it may overtake them, a message without a payload slips in between the others' packets.
+    // With reordering, a message without a payload does not wait for other transmissions.
     const bool takes_turn = payload_size != 0 || !options.allow_reordering;
-    // A leader retries with every heartbeat. A real transport would block it until the first copy
-    // is written; without that, the copies would take ever more of the link.
+    // A leader retries with every heartbeat. Repeated bytes cost nothing here, because a real
+    // transport would block the leader until the first copy is written.
     const InFlightMessage& first = messages_[link.payload_slot];
     const bool is_sending = link.payload_id != 0 && first.id == link.payload_id &&
                             first.transmission.high > in_flight.sent_at;
@@ -228,7 +228,7 @@ void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
     if (is_sending && HaveSamePayload(first.message, message)) {
         new_bytes = 0;
     } else if (is_sending && !options.node.UsesPipelining()) {
-        new_bytes -= RepeatedEntryBytes(first.message, message);  // Such a retry can have grown.
+        new_bytes -= RepeatedEntryBytes(first.message, message);  // A retry may add entries.
     }
     if (time.low >= now) {
         time.low = takes_turn ? std::max(now, link.busy_until) : now;

@@ -74,19 +74,19 @@ struct InFlightMessage {
     Micros sent_at = 0;
     Micros due_at = 0;   // Planned arrival time; meaningless while `awaits_manual_delivery` is set.
     Micros lost_at = 0;  // If `will_be_lost`: the time of the loss, halfway to `due_at`.
-    // The time in which its bytes enter the link, after those of the messages ahead of it. Without
-    // a bandwidth limit it takes no time.
+    // The interval in which its bytes enter the link, after those of earlier messages. It has
+    // length 0 without a bandwidth limit.
     Range transmission{};
-    Micros latency = 0;       // From the end of `transmission`, if no other message is in its way.
-    Bandwidth bandwidth = 0;  // At which `transmission` was computed.
-    bool is_delayed = false;  // By `Network::Delay`.
+    Micros latency = 0;       // From the end of `transmission`, not counting FIFO waits.
+    Bandwidth bandwidth = 0;  // The bandwidth used to compute `transmission`.
+    bool is_delayed = false;
     bool will_be_lost = false;  // Random loss, decided when it is sent.
-    bool awaits_manual_delivery =
-        false;              // Awaits a `deliver` command (manual delivery, or injected).
+    // Awaits a `deliver` command (manual delivery, or injected).
+    bool awaits_manual_delivery = false;
     bool injected = false;  // Injected by hand; waits even under automatic delivery.
     bool held = false;      // Matches a hold filter.
-    std::uint32_t link_index = kNoLink;  // Its `LinkIndex`.
-    EventId cause = 0;                   // The event that put it on the link.
+    std::uint32_t link_index = kNoLink;
+    EventId cause = 0;  // The event that put it on the link.
 
     // The arrival time; nullopt while it is held or awaits manual delivery.
     [[nodiscard]] std::optional<Micros> arrival_time() const;
@@ -104,8 +104,7 @@ struct LinkSettings {
     std::optional<Bandwidth> bandwidth{};
 };
 
-// The bytes that a message has besides its entries or its chunk, and those of an entry without an
-// `Operation::size`.
+// The simulated size in bytes of a message's header, and of an entry without an `Operation::size`.
 constexpr std::uint64_t kDefaultSize = 100;
 // Returns the bytes of the entries or the snapshot chunk that `message` carries; 0 if it has none.
 [[nodiscard]] std::uint64_t PayloadSize(const Message& message);
@@ -228,7 +227,7 @@ class Network {
 
     // All messages in flight, oldest first.
     [[nodiscard]] std::vector<const InFlightMessage*> InFlight() const;
-    // The same in no particular order, among free slots.
+    // The same in no particular order, mixed with free slots (id 0).
     [[nodiscard]] const std::vector<InFlightMessage>& message_slots() const {
         return messages_.slots();
     }
@@ -260,10 +259,10 @@ class Network {
     LinkSettings& SettingsFor(NodeId from, NodeId to);  // Creates them if there are none.
     // Draws the latency of a message that starts at `now`, and sets its times.
     void Launch(Slot slot, Micros now, const ClusterOptions& options);
-    // Sets the `transmission` of a message, and makes later ones wait for it. Before `now`, the old
-    // value stays valid.
+    // Sets the `transmission` of a message, and makes later messages wait for it. The part of the
+    // transmission before `now` is not changed.
     void Transmit(Slot slot, Micros now, const ClusterOptions& options);
-    // Returns when something arrives that would do so at `due_at` on an empty link.
+    // Returns `due_at`, postponed if necessary to keep the link in FIFO order.
     Micros KeepOrder(std::uint32_t link, Micros due_at, const ClusterOptions& options);
     // The messages that satisfy `test`, oldest first.
     template <class Test>
@@ -282,7 +281,7 @@ class Network {
     std::vector<std::uint16_t> settings_index_by_link_{};
     // By `LinkIndex`, for FIFO order; empty if reordering is on.
     std::vector<Micros> latest_arrival_by_link_{};
-    // What a link with a limited bandwidth is busy with.
+    // The transmission state of a link with a limited bandwidth.
     struct Transmitter {
         Micros busy_until = 0;
         Slot payload_slot = 0;     // The latest message whose payload it transmits,

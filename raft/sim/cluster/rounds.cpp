@@ -62,7 +62,7 @@ bool IsAnyMessageMoving(const Simulation& sim) {
         return (!sim.network.empty() && std::ranges::any_of(messages, is_moving)) ||
                std::ranges::any_of(client_messages, is_moving);
     }
-    // Held messages pile up without bound, but only one that moves has an item in the queue.
+    // Held messages pile up without bound, so search the event queue, which has only moving ones.
     for (EventQueue queue = sim.event_queue; !queue.empty(); queue.Pop()) {
         const QueueItem& item = queue.next();
         if (item.kind == QueueItem::Kind::kMessage && is_moving(messages[item.target])) return true;
@@ -71,8 +71,8 @@ bool IsAnyMessageMoving(const Simulation& sim) {
     return false;
 }
 
-// Whether `message` is a leader's, to a server that has become a candidate since `event`. No stop
-// would show that candidacy if it ended in the same round.
+// Whether `message` is an AppendEntries to a server that has become a candidate since `event`. The
+// viewer would never see that candidacy if it ended in the same round.
 bool MayEndNewCandidacy(const Simulation& sim, const Message& message, EventId event) {
     if (!std::holds_alternative<AppendEntries>(message.body) || !sim.servers.Has(message.to))
         return false;
@@ -132,7 +132,7 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
             const InFlightMessage& in_flight = sim.network.at(next.target);
             if (MayEndNewCandidacy(sim, in_flight.message, round_start_.event)) return true;
             if (in_flight.cause <= round_start_.event) return false;
-            // A leader repeats its entries to an unreachable follower with every heartbeat.
+            // Entries for an unreachable follower do not count: every heartbeat repeats them.
             const Message& message = in_flight.message;
             const auto* const append = std::get_if<AppendEntries>(&message.body);
             const bool carries_log = (append != nullptr && !append->entries.empty()) ||

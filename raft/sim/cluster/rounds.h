@@ -1,4 +1,4 @@
-// Divides a run into rounds, the unit of Step and of Play.
+// Divides a run into rounds, the unit by which the Step and Play buttons advance.
 //
 // An *input* is a message, a timer, a disk write or an action, handled completely. A *round* is a
 // sequence of inputs that a viewer can take in as one thing, such as four followers granting their
@@ -11,7 +11,7 @@
 //  3. When no message is moving and no disk is writing. A held message is not moving.
 //  4. Before a leader's second heartbeat of the round.
 //  5. Before an AppendEntries reaches a server that has become a candidate in the round, so that
-//     every candidacy is seen at some stop.
+//     the viewer sees every candidacy.
 //
 // An action or a script's text is a round of its own.
 //
@@ -48,7 +48,7 @@ struct StepBoundary {
 
 class RoundTracker {
   public:
-    // What an input has done, in ascending order of weight.
+    // What an input has done, in ascending order of importance.
     enum class Effect : std::uint8_t { kNone, kTraffic, kChange, kDecision, kAction };
 
     // A round that no rule has ended, as under heavy load, ends once it has this many events.
@@ -95,7 +95,8 @@ class RoundTracker {
     bool has_ended_ = true;
     Effect input_effect_ = Effect::kNone;
     Effect round_effect_ = Effect::kNone;
-    std::vector<EventRange> changes_{};  // Of the round's inputs that changed something, in order.
+    // The events of each `kChange` input of the round, in order.
+    std::vector<EventRange> changes_{};
     // The last message to or from a client, as of `round_start_` and of `end_`.
     MessageId client_message_at_start_ = 0;
     MessageId client_message_at_end_ = 0;

@@ -32,8 +32,8 @@ Index Disk::LastIndexAfter(std::size_t write_count) const {
 }
 
 std::optional<Term> Disk::TermAfter(std::size_t write_count, Index index) const {
-    // Checking one snapshot recursively checks all older ones. Repeating that for each would double
-    // the work with every waiting snapshot.
+    // The recursive check of one pending snapshot covers all older ones, so do it only once.
+    // Otherwise the work would be exponential in the number of pending snapshots.
     bool log_kept = false;
     for (; write_count > 0; --write_count) {
         const Write& write = pending_writes_[write_count - 1];
@@ -169,7 +169,6 @@ void Disk::Replace(DiskState durable, bool rewrites_log) {
 
 // ---- Initial state ----
 
-// S1 to S<voters> are voters and the learners follow. Spares have an empty configuration.
 std::shared_ptr<const Configuration> InitialConfiguration(const ClusterShape& shape, NodeId id) {
     Configuration configuration;
     if (Number(id) > shape.voter_count + shape.learner_count) {

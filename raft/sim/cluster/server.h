@@ -57,7 +57,6 @@ class Disk {
     // Writes that were issued and are not durable yet, in order.
     [[nodiscard]] const std::vector<Write>& pending_writes() const { return pending_writes_; }
     [[nodiscard]] bool has_pending_writes() const { return !pending_writes_.empty(); }
-    // The number of the last write issued.
     [[nodiscard]] std::uint64_t last_write_number() const { return last_write_number_; }
 
     // Overwrites the durable values, to set up a given state.
@@ -208,12 +207,12 @@ struct InputHead {
         kCampaign,     // Manual: start an election now.
         kHeartbeat,    // Manual: send heartbeats now; empty ones if `argument` is 1.
         kTransfer,     // Transfer leadership to server `argument`.
-        kChange,       // Manual: the membership change `Input::change`; null if it waits.
+        kChange,       // Manual: the membership change `Input::change` (null: it must wait).
         kSnapshot,     // Take a snapshot and compact the log up to index `argument`.
     };
 
     Kind kind = Kind::kTimer;
-    // On the server's own clock. An input that waits for a paused server arrives when that resumes.
+    // On the server's own clock. For an input queued during a pause, the time of resuming.
     Micros arrived_at = 0;
     EventId cause = 0;
     std::uint64_t argument = 0;
@@ -229,7 +228,7 @@ struct Input : InputHead {
 struct DeferredMessage {
     std::uint64_t write_number = 0;
     Message message{};
-    EventId input_event = 0;  // What produced it; for a reply, the delivery of the request.
+    EventId input_event = 0;  // The input that produced it, such as a request's delivery.
 };
 
 // A message that waits for `Servers::SendPostponed`, with the other arguments of `SendMessage`.
@@ -270,7 +269,7 @@ struct TimerFilter {
     bool operator==(const TimerFilter&) const = default;
 };
 
-// Which of a server's timers are held. A held timer stands still, but is reset as usual. A hold
+// Which of a server's timers are held. A held timer does not run, but is reset as usual. A hold
 // outlasts crashes and role changes.
 struct HeldTimers {
     bool election = false;
@@ -303,8 +302,8 @@ class Server {
     [[nodiscard]] const Node& node() const { return node_; }
     [[nodiscard]] const Disk& disk() const { return disk_; }
     [[nodiscard]] const StateMachine& state_machine() const { return state_machine_; }
-    // Returns the verdict if the state machine has skipped the command at `index` of
-    // this server's log, and otherwise nullopt. A restart forgets it until it is applied again.
+    // Returns why the state machine skipped the command at `index`, or nullopt if it did not. After
+    // a restart, returns nullopt until the entry is applied again.
     [[nodiscard]] std::optional<ApplyVerdict> WhySkipped(Index index) const;
     [[nodiscard]] const LocalClock& clock() const { return clock_; }
 
@@ -334,7 +333,7 @@ class Server {
     [[nodiscard]] const std::vector<WaitingRead>& waiting_reads() const { return waiting_reads_; }
 
     [[nodiscard]] std::optional<Stage> armed_crash_stage() const { return crash_stage_; }
-    // Whether the armed crash is one in the middle of its next write.
+    // Whether the armed crash happens in the middle of the next write (a torn write).
     [[nodiscard]] bool armed_crash_tears() const { return crash_tears_; }
     // Whether it would refuse to start, because its disk has lost data that it had synced.
     [[nodiscard]] bool cannot_start() const;
@@ -374,7 +373,6 @@ class Server {
     // Starts on the next input or, if `run_timer_first`, on a timer that expired before that input
     // arrived.
     Input& Take(bool run_timer_first);
-    // Finishes the current input.
     void Finish();
     // Returns all unanswered client requests (queued, appended, and reads) and clears
     // `pending_requests()`.
@@ -405,12 +403,12 @@ class Server {
     struct Causes {
         EventId timer_reset = 0;          // The last reset of the election timer.
         EventId lost_leader_message = 0;  // The first loss of a message from its leader since then.
-        EventId crash_or_pause = 0;       // Its last crash or pause.
-        EventId became_leader = 0;        // It last became leader.
-        EventId commit_advanced = 0;      // Its commit index last advanced.
-        EventId heartbeat = 0;            // Its heartbeat timer last expired.
-        EventId last_apply = 0;           // Its state machine last applied an entry or a snapshot.
-        EventId proposal = 0;             // It last accepted or rejected a proposal.
+        EventId crash_or_pause = 0;
+        EventId became_leader = 0;
+        EventId commit_advanced = 0;
+        EventId heartbeat = 0;   // Its heartbeat timer last expired.
+        EventId last_apply = 0;  // Its state machine last applied an entry or a snapshot.
+        EventId proposal = 0;    // It last accepted or rejected a proposal.
     };
     Causes cause_events{};
 
@@ -423,7 +421,7 @@ class Server {
         return busy_ && !timer_runs_first_ ? 1 : 0;
     }
 
-    // The part of `TimeSinceLastTick` that counts on its timer.
+    // `TimeSinceLastTick`, or 0 while the timer is held.
     [[nodiscard]] Micros TimerRunSinceLastTick(Micros now) const {
         return timer_held() ? 0 : TimeSinceLastTick(now);
     }

@@ -22,7 +22,6 @@ namespace raft::sim {
 
 namespace {
 
-// The snapshot's last included index; 0 for null.
 Index IndexOf(const std::shared_ptr<const Snapshot>& snapshot) {
     return snapshot == nullptr ? 0 : snapshot->last_included.index;
 }
@@ -31,7 +30,7 @@ bool IsTimeInput(const InputHead& input) {
     return input.kind == Input::Kind::kTimer || input.kind == Input::Kind::kTick;
 }
 
-// `JudgeStep`, if decisions are checked. Report its result after the events of the step.
+// Calls `JudgeStep` if decisions are checked. Report the result after the step's events.
 const char* ProblemOfStep(Simulation& sim, const Server& server, const InputHead& input,
                           const Message* message) {
     if (!ChecksDecisions(sim)) return nullptr;
@@ -268,8 +267,8 @@ ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead
         server.node_.Tick(elapsed);
     }
     server.node_ticked_until_ = input.arrived_at;
-    // A leader learns of a change that waits for it with its next message or timer. After a disk
-    // write it does not, or it would repeat a failing write forever.
+    // Tell the leader about a waiting membership change, so that it can append a no-op. Skip inputs
+    // from the disk, or the leader would repeat a failing write forever.
     const bool is_from_disk =
         input.kind == Input::Kind::kWritten || input.kind == Input::Kind::kWriteFailed;
     if (sim.HasWaitingChange() && !is_from_disk && leader() == server.id()) {
@@ -370,7 +369,7 @@ EventId Servers::EmitWriteDurable(Simulation& sim, Server& server, const Write& 
                                  durable.log.last_index(), IndexOf(last_write.snapshot)});
 }
 
-// Even with the bug, a server stops unless it can undo the writes by deleting their entries.
+// Even with the bug, a server stops unless it can undo the failed writes by deleting entries.
 bool Servers::SurvivesFailedWrite(const Server& server) {
     const Node& node = server.node();
     const auto only_appends = [&](const Write& write) {
@@ -484,7 +483,7 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last_index) {
     if (machine.last_applied() < log.base().index) return;
     if (CrashesAt(sim, server, Stage::kApply)) return;
     const bool is_reversed = server.node_.options().bugs.Has(Bug::kApplyOutOfOrder);
-    Index mirrored_index = last_index + 1;  // With the bug, the commands take each other's places.
+    Index mirrored_index = last_index + 1;  // The bug applies the commands in reverse order.
     for (Index index = machine.last_applied() + 1; index <= last_index; ++index) {
         const bool is_mirrored = is_reversed && log.At(index).command() != nullptr;
         while (is_mirrored && log.At(--mirrored_index).command() == nullptr) {
@@ -498,7 +497,7 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last_index) {
 
 void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     const Entry& entry = server.node_.log().At(index);
-    const Index position = server.state_machine_.last_applied() + 1;  // `index`, but for a bug.
+    const Index position = server.state_machine_.last_applied() + 1;  // `index`, barring bugs.
     const ApplyResult result = server.Apply(position, entry, sim.options.max_sessions);
     const EventId id = sim.Emit(server.id(), server.cause_events.commit_advanced, [&] {
         const LogCommand* const command = entry.command();

@@ -183,8 +183,8 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
         }
     }
     if (snapshot_index > omitted_count) log.CompactTo(snapshot_index);
-    // A leader set nextIndex at its election, before it appended the entries of its own term.
-    // Only those that it has committed show that it has had replies since.
+    // A leader initialized nextIndex at its election, before it appended entries of its own term.
+    // Of those entries, only the committed ones prove that followers have replied since.
     state.next_index = log.last_index() + 1;
     while (state.next_index > state.commit_index + 1 && log.TermAt(state.next_index - 1) == term)
         state.next_index -= 1;
@@ -441,7 +441,7 @@ void Servers::SetTimersHeld(Simulation& sim, const TimerFilter& filter, bool hel
     if (!filter.server) held_timers_of_new_servers_.Set(filter.kind, held);
     for (Server& server : servers_) {
         if (filter.server.value_or(server.id()) != server.id()) continue;
-        // The time so far counts as it did before, except after an input that is still waiting.
+        // Account for the elapsed time under the old setting, up to the first pending input.
         const Input* input = server.current_input();
         if (input == nullptr && server.queued() > 0 && !server.paused()) input = &server.queued(0);
         const Micros until = input != nullptr ? input->arrived_at : server.clock_.At(sim.now);
@@ -567,13 +567,13 @@ void Servers::EmitNodeEvents(Simulation& sim, Server& server,
             continue;
         }
         if (IsOneOf<AppendJudged, ProgressJudged, LeaderChanged, MessageIgnored>(event))
-            continue;  // Frequent, and nothing tracks them.
+            continue;  // These events are frequent, and need no tracking.
         TrackNodeEvent(sim, server, event, id);
         if (SafetyMonitor::IsRelevantEvent(event)) sim.CheckSafety(server, event, id);
     }
 }
 
-// Drops the change, if any, that waited for the no-op of the leader before `leader`.
+// Drops the membership change, if any, that was waiting for the previous leader's no-op.
 static void LoseWaitingChange(Simulation& sim, const Node& leader, EventId election) {
     const auto lost =
         std::ranges::find_if(sim.scheduled_commands, &ScheduledCommand::ends_with_leader);

@@ -31,7 +31,6 @@ class Servers {
     [[nodiscard]] std::optional<NodeId> leader() const;
     // The leader with the highest term that is neither down nor paused; null if there is none.
     [[nodiscard]] const Server* RunningLeader() const;
-    // The highest term of any server.
     [[nodiscard]] Term highest_term() const;
     // Whether a timer of any server is held, even one that the server's role does not use.
     [[nodiscard]] bool has_held_timers() const;
@@ -47,11 +46,10 @@ class Servers {
     void MakeServersUpTo(Simulation& sim, NodeId last_id);
     // Recreates the nodes from the current seed. REQUIRES: the run has not begun.
     void ReseedNodes(Simulation& sim);
-    // Both take states that `CompleteTable` has returned. The second emits no event, and changes
-    // only the terms and votes of followers.
+    // Both take results of `CompleteTable`. `ApplyTermsAndVotes` changes only followers, and emits
+    // no event.
     void ApplyGivenState(Simulation& sim, const GivenServer& given);
     void ApplyTermsAndVotes(std::span<const GivenServer> table);
-    // Passes changed options on to all nodes.
     void SetNodeOptions(Simulation& sim);
     // Call after the option `name` changed. Reacts to clock, delivery, persist and apply.
     void OnDriveModeChanged(Simulation& sim, OptionName name);
@@ -130,7 +128,7 @@ class Servers {
                         EventId cause);
     // Updates causes, counters, clients and the stall detector for one node event.
     void TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event, EventId id);
-    void Wake(Server& server);  // Lists it in `servers_with_work_`.
+    void Wake(Server& server);  // Adds the server to `servers_with_work_`.
     void RunStages(Simulation& sim, Server& server);
     // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if
     // a timer must fire first. REQUIRES: all servers are idle, and this one is running with no

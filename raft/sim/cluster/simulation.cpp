@@ -87,7 +87,7 @@ bool Simulation::StepStage() {
         TakeNext(Stepping::kByStages);
         stepping_by_stages = servers.NextServerWithWork() != nullptr;
     }
-    // Clear the list of awake servers, leaving the same state as stepping by events would.
+    // Clear the list of servers with work, leaving the same state as stepping by events would.
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
     if (!stepping_by_stages) rounds.EndInput(*this);
@@ -299,7 +299,7 @@ void Simulation::CheckInstalledState(const Server& server) {
     const Snapshot& snapshot = *server.node().snapshot();
     const Index index = snapshot.last_included.index;
     const Log& log = safety_monitor.committed_log();
-    // Once the committed entries differ, no state is the right one.
+    // Once servers have committed different entries, there is no correct state to compare with.
     if (std::ranges::count(safety_monitor.violations(), kProperty, &Violation::property) > 0 ||
         log.TermAt(index).value_or(snapshot.last_included.term) != snapshot.last_included.term)
         return;
@@ -380,12 +380,12 @@ Status Simulation::Do(const Command& command) {
     stepping_by_stages = stepping_by_stages && servers.NextServerWithWork() != nullptr;
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
-    // The program releases timers just after the user's action, which must remain the latest step.
+    // The UI releases all timers right after a user's action, which must remain the latest step.
     const bool is_input = KindOf(command) <= CommandKind::kSilentAction && !command.stages_timers();
     // The text of a question or a task would otherwise become a part of the next input.
     const bool is_text = KindOf(command) == CommandKind::kLesson && last_event != previous_event;
     if (status.ok() && (is_input || is_text)) {
-        // The commands of a trace are what its servers did.
+        // In a trace, commands replay what the servers did; they are not user actions.
         if (!imported_trace) rounds.Note(RoundTracker::Effect::kAction);
         if (!stepping_by_stages && outer_command_event == 0) rounds.EndInput(*this);
     }
@@ -395,7 +395,7 @@ Status Simulation::Do(const Command& command) {
 void Simulation::DoScheduled(std::uint64_t command_id) {
     const auto found = std::find_if(scheduled_commands.begin(), scheduled_commands.end(),
                                     [&](const ScheduledCommand& s) { return s.id == command_id; });
-    // Another item of the same instant may have come first.
+    // An earlier queue item at the same time may have changed the leader's state.
     if (found->waiting_change && !LeaderCanStartChange()) {
         found->is_in_event_queue = false;
         return;

@@ -36,8 +36,9 @@ struct ScheduledCommand {
     Command command{};                          // "crash S3"
     // Set if `command` is this change, and waits for `LeaderCanStartChange` instead of a time.
     std::optional<MembershipChange> waiting_change{};
-    bool is_in_event_queue = true;  // False while it waits.
-    bool ends_with_leader = false;  // It lacks `when-ready`. There is at most one such change.
+    bool is_in_event_queue = true;  // False while a membership change waits for the leader.
+    // A change without `when-ready`, which the next election drops. At most one exists.
+    bool ends_with_leader = false;
 };
 
 // Metadata of a cluster that shows an imported trace instead of running the protocol.
@@ -131,7 +132,7 @@ struct Simulation {
     ClusterShape initial_membership{};
     std::uint64_t seed = 1;  // If set after the run has begun, it applies to the next cluster.
     ClusterOptions options{};
-    std::vector<LocalizedText> server_names{};  // Of `name` commands, S1 first; may be empty.
+    std::vector<LocalizedText> server_names{};  // Set by `name`; S1 first; may be empty.
     std::optional<TraceInfo> imported_trace{};
     bool is_draw_only = false;      // See `Cluster::is_draw_only`.
     Index omitted_entry_count = 0;  // See `Cluster::omitted_entry_count`.

@@ -298,8 +298,8 @@ ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to) {
     };
     for (const Request& request : cluster.requests())
         exceed(std::get_if<LogCommand>(request.payload.get()));
-    // The entries of `given` come from no request. They begin the log, and views call this in every
-    // frame, so it does not read the whole of a long one.
+    // Entries set by `given` have no request, so scan the logs too. They are at the start, and
+    // views call this every frame, so scan only a prefix.
     constexpr Index kEntriesMax = 64;
     for (const Server& server : cluster.servers()) {
         const Log& log = server.node().log();

@@ -80,8 +80,8 @@ struct Load {
 
 class Cluster;
 
-// Return the next write and read of x, from a client that is not waiting for a reply if there is
-// one. The value written exceeds those of earlier requests, and of the first entries of each log.
+// Return the write and the read of x that the UI's buttons send, from an idle client if possible.
+// The value written exceeds those of earlier requests, and of the first entries of each log.
 [[nodiscard]] ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to);
 [[nodiscard]] GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from);
 

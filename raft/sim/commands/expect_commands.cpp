@@ -46,7 +46,7 @@ constexpr ArgumentType<NodeId> kCandidateArg{
     "CANDIDATE", [](TokenReader& reader, NodeId& candidate) { candidate = ReadAnyServer(reader); },
     [](const NodeId& candidate) { return PrintServer(candidate); }};
 
-// How `expect refused` names a verdict, and its error if it has expected another.
+// A verdict's keyword in `expect refused`, and the error shown if another verdict was expected.
 struct VoteRejection {
     VoteVerdict value{};
     const char* word = "";

@@ -46,7 +46,6 @@ void ChangeClientDirection(Simulation& sim, const ClientHop& hop, LinkChange cha
     if (cuts) sim.network.Cut({hop, event});
 }
 
-// Cuts or heals the directions that `link` names.
 Status ChangeLink(Simulation& sim, const Cut& link, LinkChange change) {
     const bool has_client = link.client != ClientId{};
     RAFT_RETURN_IF_ERROR(has_client ? sim.servers.CheckExists(std::max(link.from, link.to))

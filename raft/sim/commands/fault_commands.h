@@ -66,7 +66,7 @@ struct Cut {
     NodeId from{};
     NodeId to{};
     bool one_way = false;
-    ClientId client{};  // For `cut C1 S2`: the client, which is at the end that is `NodeId{}`.
+    ClientId client{};  // For `cut C1 S2`: the client; its `from` or `to` is `NodeId{}`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;

@@ -77,7 +77,7 @@ struct PruneBranch {
 // `bookmark "the split vote"`: names the current position.
 struct SetBookmark {
     std::string name{};
-    LocalizedText title{};  // Of its panel in a figure. If empty, the name is the title.
+    LocalizedText title{};  // The title of its panel in a figure; if empty, `name` is used.
     LocalizedText caption{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;

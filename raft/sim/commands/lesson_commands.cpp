@@ -11,7 +11,6 @@
 
 namespace raft::sim {
 
-// The argument list of a command that takes only a text.
 template <class Struct>
 static Arguments TextArgument(Struct& command) {
     return {Required(command.text, kLocalizedArg)};
@@ -21,7 +20,7 @@ constexpr ArgumentType<std::vector<ScreenPart>> kScreenPartListArg{
     "PART ...",
     [](TokenReader& reader, std::vector<ScreenPart>& parts) {
         parts = ReadDistinct<ScreenPart>(reader, [&] {
-            if (reader.TakeWord("futures")) return ScreenPart::kBranches;  // In users' scripts.
+            if (reader.TakeWord("futures")) return ScreenPart::kBranches;  // Old alias.
             return reader.TakeEnum<ScreenPart>(_("a part of the screen"));
         });
     },

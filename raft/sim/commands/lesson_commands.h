@@ -15,7 +15,7 @@
 namespace raft::sim {
 
 // `say "TEXT" [main] [question] [invitation] [not-raft] [about PART ...]`: shows a text and records
-// it as an event. The fields after `text` say what the text means; its wording decides nothing.
+// it as an event. The program acts only on the fields after `text`, never on the wording.
 struct Say {
     LocalizedText text{};                // "" for a step without a caption.
     bool is_main_page = false;           // The end of the lesson returns to this page's picture.

@@ -54,7 +54,7 @@ Status TickServer::Do(Simulation& sim) const {
                                       {{"most", kQueuedMax}}));
         }
     }
-    // Each tick can send a message to every server. So few ticks need no copy to return to.
+    // Each tick can send a message to every server. Save a state for rollback only for many ticks.
     constexpr std::uint32_t kTicksPerCheck = 10;
     std::optional<Simulation> saved_state;
     if (count > kTicksPerCheck) saved_state = sim.SaveState();
@@ -180,7 +180,6 @@ static Arguments EditArguments(Edit& edit) {
             Validated<WhyEditIsEmpty>(edit).ReportedAtEnd()};
 }
 
-// Returns `disk` with the command's changes applied.
 static DiskState Edited(const DiskState& disk, const Edit& command) {
     DiskState edited_disk = disk;
     if (command.term.has_value()) edited_disk.hard_state.term = *command.term;
@@ -221,7 +220,7 @@ static bool IsIn(const Log& log, Index index, const Entry& entry) {
     return log.At(index) == entry;
 }
 
-// Tells the clients' bookkeeping about commands in `log` that no server holds yet.
+// Tells the linearizability checker about commands in `log` that no server holds yet.
 static void RecordForgedCommands(Simulation& sim, const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);

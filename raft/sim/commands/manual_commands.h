@@ -82,8 +82,8 @@ class TokenReader;
 // Parses fields such as "term=4 granted=true" into `message`, whose body must already have the
 // right type. Reads to the end of the line or, if `in_braces`, through the closing "}".
 void ReadFields(TokenReader& reader, Message& message, bool in_braces);
-// Formats the fields that differ from their defaults, term first, each preceded by a space: "
-// transfer=true last_index=3".
+// Formats the fields that differ from their defaults, such as "transfer=true". The term comes
+// first, and each field is preceded by a space.
 [[nodiscard]] std::string PrintFields(const Message& message);
 
 }  // namespace raft::sim

@@ -60,7 +60,6 @@ Arguments TimerFilterArguments(Struct& command) {
     return arguments;
 }
 
-// The forms of `hold` or `release`.
 template <class ForMessages, class ForTimers>
 constexpr std::array<CommandForm, 5> MessageAndTimerForms() {
     using Kind = TimerFilter::Kind;
@@ -87,7 +86,6 @@ bool IsForClients(const MessageSelector& selector) {
                        : selector.filter.client_type.has_value();
 }
 
-// Calls `action` with the slot of each client message that `selector` selects.
 template <class Action>
 Status ForClientMessages(const Simulation& sim, const MessageSelector& selector,
                          const Action& action) {

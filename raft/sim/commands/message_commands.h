@@ -21,7 +21,7 @@ struct Deliver {
     bool operator==(const Deliver&) const = default;
 };
 
-// "deliver request 3 to S1": see Clients::Deliver.
+// `deliver request 3 to S1`: see `Clients::Deliver`.
 struct DeliverRequest {
     std::uint64_t request_id = 0;
     NodeId to{};
@@ -77,7 +77,7 @@ struct Release {
     bool operator==(const Release&) const = default;
 };
 
-// `hold election timers [S2]`: makes the matching timers stand still until they are released.
+// `hold election timers [S2]`: stops the matching timers until they are released.
 struct HoldTimers {
     TimerFilter filter{};
 
@@ -87,7 +87,7 @@ struct HoldTimers {
     bool operator==(const HoldTimers&) const = default;
 };
 
-// `release timers`: lets the matching timers run on. Those that are not held are unaffected.
+// `release timers`: resumes the matching timers. Those that are not held are unaffected.
 struct ReleaseTimers {
     TimerFilter filter{};
 

@@ -366,7 +366,7 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     return Status::Ok();
 }
 
-// Whether all that `command` lacks is the no-op that the leader appends only on demand.
+// Whether `command` only has to wait for a no-op that the leader appends on demand.
 static bool WaitsForNoop(const Simulation& sim, const ChangeMembers& command) {
     const std::optional<NodeId> leader = sim.servers.leader();
     if (!leader || command.via_server.value_or(*leader) != *leader) return false;

@@ -21,7 +21,7 @@ struct FireTimeout {
 // `heartbeat S1`: makes a leader send heartbeats now. Fails if the server is not a leader.
 struct SendHeartbeats {
     NodeId server{};
-    bool is_empty = false;  // They do not repeat entries.
+    bool is_empty = false;  // The heartbeats do not resend unacknowledged entries.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
@@ -54,9 +54,9 @@ struct TakeSnapshot {
 // creating new servers as needed. The request goes to `via_server`, by default the leader with the
 // highest term. Fails if that server would reject the change.
 //
-// With `when-ready`, which excludes `via`, a change that no leader can start yet waits instead,
-// behind those that already do. It is then a scheduled command, which `cancel` removes. Any change
-// waits in that way for a no-op that the leader appends for it.
+// With `when-ready`, which excludes `via`, a change that no leader can start yet is queued as a
+// scheduled command, which `cancel` removes. Even without `when-ready`, a change is queued while
+// the leader first commits a no-op for it.
 struct ChangeMembers {
     MembershipChange change{};
     std::optional<NodeId> via_server{};

@@ -208,7 +208,6 @@ SetOption ReadOptionValue(TokenReader& reader, const OptionSpec& spec) {
     return SetChoice(spec, reader.TakeOneOf(spec.Choices()));
 }
 
-// Returns an error if the value is invalid for the option.
 Status ValidateOptionValue(const SetOption& command, const OptionSpec& spec) {
     const OptionSyntax& syntax = spec.syntax;
     const Range value = FieldValueOf(command, spec);
@@ -420,7 +419,7 @@ std::vector<Command> CommandsToReach(const ClusterOptions& wanted, const Cluster
 
 constexpr auto kRoleArg = EnumArg<Role>("ROLE");
 
-// The type of a field of `given` that tells its default value from an omitted one.
+// An argument of `given` that distinguishes an explicit default value from an omitted one.
 template <auto kField, auto kIsStated, const auto& kType>
 constexpr ArgumentType<GivenServer> kStatedArg{
     "N",
@@ -519,7 +518,7 @@ Status SetInitialState::Do(Simulation& sim) const {
                       ->first_index -
                   1;
     const std::vector<GivenServer> table = CompletedStates(sim);
-    // If this line changes the term of an earlier one, the events and checks of that are void.
+    // If this line changes the inferred term of an earlier `given`, set up all servers again.
     for (const GivenServer& earlier :
          std::span(sim.given_servers).first(sim.given_servers.size() - 1)) {
         if (table[Number(earlier.server) - 1].term !=

@@ -16,7 +16,6 @@ namespace raft::sim {
 // time 0, with the current seed.
 struct MakeCluster {
     ClusterShape initial_membership{};
-    // Start with `ExtendedOptions()` instead of the default options.
     bool is_extended = false;
     bool checks_decisions = false;  // `checked`: see decision_checks.h.
 
@@ -35,7 +34,7 @@ struct SetSeed {
     std::uint64_t seed = 0;
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    // A saved script begins with it, and may be pasted after any cluster.
+    // A saved script begins with `seed`, and may be pasted after any cluster.
     static constexpr bool kAllowedOnTrace = true;
     static constexpr bool kAllowedInDrawing = true;
     Status Do(Simulation& sim) const;
@@ -76,8 +75,8 @@ void StoreOptionValue(ClusterOptions& options, SetOption value);
 // the options `wanted`. Omits a bug that is injected only into a server which that cluster lacks.
 [[nodiscard]] std::vector<Command> CommandsToReach(const ClusterOptions& wanted,
                                                    const ClusterShape& shape);
-// Turns on the options without which `bug` would have no effect. One that is not at its default
-// stays as it is.
+// Turns on the options without which `bug` would have no effect. An option that is not at its
+// default keeps its value.
 void EnableNeedsOf(Bug bug, ClusterOptions& options);
 
 // `given S1 term 4 log [...]`: sets a server's initial state. Fails once the run has begun, or if
@@ -91,8 +90,8 @@ struct SetInitialState : GivenServer {
     bool operator==(const SetInitialState&) const = default;
 };
 
-// `reconstruct`: asks for the answer key to the state. It has no effect on the cluster; the caller
-// computes the answer with raft/verify/reconstruct/reconstruction.h.
+// `reconstruct`: asks whether and how Raft can reach the state. It has no effect on the cluster;
+// the caller computes the answer with raft/verify/reconstruct/reconstruction.h.
 struct AskReconstruct {
     static constexpr CommandKind kKind = CommandKind::kQuestion;
     bool operator==(const AskReconstruct&) const = default;

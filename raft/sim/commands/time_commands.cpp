@@ -164,7 +164,7 @@ constexpr ArgumentType<Command> kScheduledCommandArg{
         const CommandSpec* const spec = FindCommand(reader.PeekWord());
         const MsgId why_not = spec == nullptr ? MsgId() : WhyNotSchedulable(*spec);
         if (!why_not.empty()) reader.Fail(at, FormatText(why_not, {{"word", spec->keyword}}));
-        reader.SetLeader(std::nullopt);  // The scheduled command decides whether it accepts one.
+        reader.SetLeader(std::nullopt);  // The scheduled command decides if it accepts "leader".
         command = ParseCommand(reader, /*is_scheduled=*/true);
     },
     [](const Command& command) { return Print(command); }};

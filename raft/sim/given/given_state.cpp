@@ -338,7 +338,8 @@ MaybeBroken FindUnelectableLeader(const GivenServer& leader, GivenServers server
                       {{leader.server, GivenField::kRole}}};
 }
 
-// Returns one place for each branch that is older than `term` and more up-to-date than `base`.
+// Ignoring entries of `term` and later, returns the last entry of each log that is more up-to-date
+// than `base` and is not a prefix of another log. Equal logs count once.
 std::vector<BrokenRule::Place> BranchesAhead(GivenServers servers, Term term, EntryId base) {
     std::vector<BrokenRule::Place> places;
     for (const GivenServer& given : servers) {
@@ -354,8 +355,8 @@ std::vector<BrokenRule::Place> BranchesAhead(GivenServers servers, Term term, En
     return places;
 }
 
-// An entry that is more up-to-date than a candidate's log survives its election only on a server
-// that does not vote for it. REQUIRES: the logs satisfy Log Matching.
+// An entry that is more up-to-date than a candidate's log survives that candidate's election only
+// on a server that does not vote for the candidate. REQUIRES: the logs satisfy Log Matching.
 MaybeBroken FindElectionWithoutVoters(const GivenServer& given, GivenServers servers) {
     for (Index index = given.first_index; index <= given.last_index(); ++index) {
         const Term term = given.At(index)->term;

@@ -15,7 +15,7 @@ namespace raft::sim {
 
 // The highest index at which a given log may begin.
 constexpr Index kFirstIndexMax = 1'000'000;
-// How far the commitIndex of a drawing may lie beyond its log.
+// How far commitIndex may exceed the log in a drawing (a `draw-only` state, which never runs).
 constexpr Index kCommitBeyondLogMax = 100;
 
 inline constexpr MsgId kDrawingCannotRun =
@@ -36,8 +36,8 @@ struct GivenServer {
     Index snapshot = 0;  // Entries up to this index are committed and compacted; 0 for none.
     Role role = Role::kFollower;
     Index first_index = 1;  // The entries before this index count as committed no-ops of term 1.
-    // The fields that were written out although they have their default values. To `reconstruct`,
-    // only a field that is stated or has another value is a constraint.
+    // The fields that were written out although they have their default values. `reconstruct`
+    // treats a field with its default value as a constraint only if it is marked here.
     struct StatedDefaults {
         bool term = false;
         bool vote = false;
@@ -84,12 +84,12 @@ struct BrokenRule {
         bool operator==(const Place&) const = default;
     };
 
-    MsgId rule_name{};            // Its name, with the section of the Raft paper.
-    LocalizedText explanation{};  // Complete sentences that say how it is broken.
+    MsgId rule_name{};            // The rule's name, with its section of the Raft paper.
+    LocalizedText explanation{};  // Complete sentences that say how the rule is broken.
     std::vector<Place> places{};
 };
 
-// Returns the rules that one server breaks, and without which it cannot run. Each appears once.
+// Returns the rules that one server's state breaks, each once. Such a server cannot run.
 [[nodiscard]] std::vector<BrokenRule> BrokenRulesOfServer(const GivenServer& given);
 
 // Returns the first violation of Log Matching by the two logs, or nullopt. Its places are the

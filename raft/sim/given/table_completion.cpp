@@ -73,8 +73,8 @@ void FillInTerms(GivenTable& servers) {
 
 // ---- Votes ----
 
-// Whether the log of `voter` allows a vote for the leader of `term`, whose log `holder` shares up
-// to its entries of that term.
+// Whether the log of `voter` allows a vote for the leader of `term`. That leader's log at its
+// election is taken to be the log of `holder` without the entries of `term`.
 bool CanHaveVoted(const GivenServer& voter, GivenServer holder, Term term) {
     std::erase_if(holder.log, [&](const Entry& entry) { return entry.term == term; });
     return voter.last().term == term || voter.last() <= holder.last();

@@ -463,8 +463,8 @@ static bool IsEventPredicate(const Predicate& predicate) {
            predicate.kind == Predicate::Kind::kAnswered;
 }
 
-// Whether `server` was running at event `when`, judging by its nearest change among the uncleared
-// events. The change before is preferred, because a crash does not tell whether it was paused.
+// Whether `server` was running at event `when`, judging by its nearest uncleared lifecycle event.
+// An earlier event is preferred, because a later crash does not tell whether the server was paused.
 static bool WasRunning(const Simulation& sim, const Server& server, EventId when) {
     using enum LifecycleChange;
     std::optional<bool> was_running;

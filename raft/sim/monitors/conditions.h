@@ -35,9 +35,8 @@ class ConditionWatch {
     // Ignores events up to and including `since`.
     ConditionWatch(Condition condition, EventId since);
 
-    // Whether the condition holds now. If the run has gone back since the last call, the events
-    // that it has undone no longer count. REQUIRES: no event was cleared before a call could see
-    // it.
+    // Whether the condition holds now. If the run was rewound since the last call, the undone
+    // events no longer count. REQUIRES: no event was cleared before a call could see it.
     [[nodiscard]] bool Holds(const Simulation& sim);
     // The first predicate that did not hold at the last call of `Holds`; null if all held.
     [[nodiscard]] const Predicate* first_unmet_predicate() const {
@@ -64,7 +63,6 @@ class ConditionWatch {
 
 class MessageSightings {
   public:
-    // `link_index` is a `LinkIndex`.
     void Mark(bool delivered, MessageType type, std::size_t link_index);
     // Whether a matching message passed among S1 to S<servers>. REQUIRES: `predicate.kind` is
     // `kSent` or `kDelivered`.

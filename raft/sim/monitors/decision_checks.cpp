@@ -127,7 +127,7 @@ const char* AuditContents(DecisionRecord& record, const Simulation& sim, const S
     const StateMachine& machine = server.state_machine();
     for (const Server& other : sim.servers) {
         if (other.state_machine().last_applied() != machine.last_applied()) continue;
-        // Equality is transitive, so the first server at this index stands for all.
+        // Equality is transitive, so compare only with the first server at this index.
         if (&other == &server || other.state_machine() == machine) break;
         return "has another state than a server that has applied as many entries";
     }
@@ -227,7 +227,7 @@ class StepJudge {
         return MostVotersAgree(record_.configuration, agrees);
     }
     // Whether `suffices` holds for the latest rounds that a majority has replied to. Unlike a
-    // commit, a read can follow a new configuration within one input.
+    // commit, a read may use a configuration that was appended during this input.
     template <class Predicate>
     bool IsConfirmed(const Predicate& suffices) {
         const auto has_replied = [&](NodeId id) {
@@ -397,7 +397,7 @@ class StepJudge {
                 "appended other entries than it received");
     }
 
-    // Steps 2 to 5 of AppendEntries.
+    // Steps 2 to 5 of the AppendEntries receiver in Figure 2.
     void FollowAppend(const AppendEntries& request) {
         Index index = request.prev_log.index;
         if (index >= record_.snapshot_index && !Holds(request.prev_log)) return;
@@ -461,7 +461,7 @@ class StepJudge {
         const Disk& disk = server_.disk();
         const bool is_synced =
             has_written && !ready_.must_save() && input_.argument == disk.last_write_number();
-        // A follower does not use the index, and a pending write may be about to make it true.
+        // A follower does not use `saved_index`, so it may be wrong until pending writes finish.
         Require(
             saved_index <= last_index() && (!is_synced || saved_index == last_index()) &&
                 (!(leads_ || is_synced) || IsDurableThrough(node_, disk.durable(), saved_index)) &&
@@ -550,7 +550,7 @@ class StepJudge {
             "sent a snapshot that it does not have");
     }
 
-    // Reads and leases count on the round in a reply.
+    // Reads and leases rely on a reply echoing the heartbeat round of its request.
     template <class Request>
     void CheckEcho(const Message& sent, std::uint64_t round) {
         const Request* const request = Current<Request>();
@@ -664,8 +664,7 @@ class StepJudge {
                 "allowed a read without having confirmed its leadership");
     }
 
-    // A lease is wrong as soon as it is too long, whether or not a read arrives just before its
-    // end.
+    // A lease that is too long is an error even if no read uses it.
     void CheckLease() {
         if (!options_.check_quorum) return;
         // A leader's lease takes long to compute, so it is checked at each heartbeat and each use.
@@ -692,13 +691,13 @@ class StepJudge {
     const Role role_;
     const Index old_last_index_;
     const bool is_current_;       // The input is a message of `term_`.
-    const bool leads_;            // It is the leader of `term_`, or was so before this input.
+    const bool leads_;            // The server leads `term_`, or did so before this input.
     Index learned_commit_index_;  // What commitIndex must be, unless it commits as the leader.
     // If the input is an AppendEntries that must succeed: how far the logs are known to match.
     std::optional<Index> matched_index_{};
     bool has_installed_ = false;     // The input has completed a snapshot.
     bool must_reset_timer_ = false;  // It has heard from its leader, or granted a vote.
-    const char* problem_ = nullptr;  // The first one.
+    const char* problem_ = nullptr;  // The first found.
 };
 
 }  // namespace
@@ -802,7 +801,7 @@ const char* JudgeRestart(DecisionRecord& record, const Node& node, const DiskSta
               .log = std::vector<DecisionRecord::Slot>(log.last_index() + 1),
               .started_at = node.clock(),
               .leader_heard_at = record.leader_heard_at};
-    // With no term on its disk it has never replied, so no lease relies on it.
+    // A server with no term on its disk has never replied, so no lease relies on it.
     if (record.term == 0) record.leader_heard_at = kDistantPast;
     record.log[log.base().index].term = log.base().term;
     for (Index index = log.first_index(); index <= log.last_index(); ++index)

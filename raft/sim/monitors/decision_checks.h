@@ -3,10 +3,10 @@
 // A bug makes many wrong decisions before one of them violates a safety property. These checks keep
 // their own record of what each server has stored, received and sent, and compare the server's new
 // state and output with it. They restate the rules on purpose: they call none of the protocol's
-// functions that decide, and do not read its events.
+// decision functions, and do not read its events.
 //
-// Each `Judge` function returns what the server did wrong, as a predicate, or null. These texts are
-// for those who change the protocol's code, and are not translated.
+// Each `Judge` function returns null, or what the server did wrong as a verb phrase ("lowered its
+// currentTerm"). These texts are for developers, and are not translated.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ namespace raft::sim {
 
 // What is known about one server as of its last input. Times are on `Node::clock`.
 struct DecisionRecord {
-    // All copies of an entry share its payload, so the address identifies it. It is never followed.
+    // All copies of an entry share its payload, so the address identifies it. Never dereferenced.
     struct Slot {
         Term term = 0;
         const Payload* payload = nullptr;
@@ -56,7 +56,7 @@ struct DecisionRecord {
     Micros earliest_timeout_at = 0;  // That time plus the minimum election timeout as it was then.
     Micros election_elapsed = 0;
 
-    // The rest lasts for one term.
+    // The remaining fields are valid for one term.
     std::vector<Peer> peers{};  // By server number.
     Micros lease_until = 0;     // The end of its follower lease.
     // Only for a leader:
@@ -86,7 +86,7 @@ void EndDecisionChecks(Simulation& sim, const MsgId& reason);
                                     const Ready& ready);
 // Judges and records the entries that a leader has appended. `JudgeStep` includes this.
 [[nodiscard]] const char* JudgeOwnEntries(DecisionRecord& record, const Node& leader);
-// Judges a message as it leaves: it may promise nothing that a crash could undo.
+// Judges a message as it is sent: it must not promise anything that a crash could undo.
 [[nodiscard]] const char* JudgeDeparture(const Node& sender, const DiskState& durable,
                                          const Message& message);
 // Judges the state of `server` once it has written and applied `ready`: its memory, disk and state
@@ -94,8 +94,8 @@ void EndDecisionChecks(Simulation& sim, const MsgId& reason);
 // after a number of inputs that depends only on the run, so that a replay fails at the same point.
 [[nodiscard]] const char* JudgeState(DecisionRecord& record, const Simulation& sim,
                                      const Server& server, const Ready& ready);
-// Audits a running server between two inputs, and changes no record. `pause` does so too, which
-// lets a script ask for an audit. Returns null unless decisions are checked.
+// Audits a running server between two inputs, and changes no record. `pause` calls this, so a
+// script can request an audit. Returns null unless decisions are checked.
 [[nodiscard]] const char* JudgeWholeState(const Simulation& sim, const Server& server);
 // Judges the state in which `node` has restarted from `durable`, and resets `record` to it.
 [[nodiscard]] const char* JudgeRestart(DecisionRecord& record, const Node& node,

@@ -56,7 +56,7 @@ StallCause LinkFault(const Simulation& sim, NodeId from, NodeId to, Need need) {
 // again, whatever has happened to it since.
 Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
     const Node& node = sim.servers[from].node();
-    // The causes speak of a majority, which a changed rule may not need or not make do with.
+    // The causes assume majority quorums, so they do not apply if a bug changes the quorum size.
     const BugSet& bugs = node.options().bugs;
     if ((need == Need::kVote && bugs.ChangesElectionQuorum()) ||
         (need == Need::kAcknowledgement && bugs.ChangesCommitQuorum()))
@@ -82,7 +82,7 @@ Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
             diagnosis.counted_voters =
                 voters == &configuration.voters ? CountedVoters::kNew : CountedVoters::kOld;
         }
-        if (diagnosis.count < diagnosis.majority_size) break;  // The half that it lacks.
+        if (diagnosis.count < diagnosis.majority_size) break;  // This set has no majority.
     }
     return diagnosis;
 }
@@ -92,12 +92,12 @@ Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
 // ---- Causes ----
 
 Diagnosis WhyNoLeader(const Simulation& sim) {
-    // The server that gets furthest decides.
+    // Report the diagnosis of the server that comes closest to winning.
     Diagnosis best;
     std::optional<std::tuple<StallCause, EntryId, std::uint32_t>> best_rank;
     for (const Server& server : sim.servers) {
         const Node& node = server.node();
-        // A server that could win may not even try.
+        // With these bugs, a server that could win may never campaign.
         if (node.options().bugs.Has(Bug::kFirstServerCampaigns, Bug::kCandidateWaits,
                                     Bug::kRemovedNeverCampaigns))
             return {};

@@ -14,8 +14,9 @@ namespace raft::sim {
 
 // ---- Causes ----
 //
-// Each returns a fault that leaves too few voters for a majority. If it takes several together, the
-// result is the last in the order of `StallCause`. It is `kNotKnown` if a majority has no fault.
+// Each returns a fault that leaves too few voters for a majority. If only several faults together
+// do so, the result is the last of them in the order of `StallCause`. The result is `kNotKnown` if
+// a majority has no fault.
 
 // Why no running server can win a new election.
 [[nodiscard]] Diagnosis WhyNoLeader(const Simulation& sim);
@@ -30,8 +31,8 @@ namespace raft::sim {
 
 // What a candidate or a leader needs from another server.
 enum class Need : std::uint8_t { kVote, kAcknowledgement, kHeartbeatReply, kReadIndex };
-// The first fault in the order of `StallCause` that keeps `from` from getting it, or `kNotKnown`.
-// `to` need not exist. REQUIRES: `from` is a leader unless it needs a vote.
+// The first fault in the order of `StallCause` that keeps `from` from getting `need` from `to`, or
+// `kNotKnown`. `to` need not exist. REQUIRES: `from` is a leader unless it needs a vote.
 [[nodiscard]] StallCause FaultBetween(const Simulation& sim, NodeId from, NodeId to, Need need);
 
 // ---- Servers and links ----
@@ -56,26 +57,26 @@ template <class Test>
 // Whether `id` is connected to a majority of its own configuration.
 [[nodiscard]] bool ReachesMajority(const Simulation& sim, NodeId id);
 
-// Returns each slot's side of a network partition, as the lowest slot that it is connected to,
-// directly or not. Returns an empty vector if there is only one side.
+// Returns each server's side of a network partition, S1 first, as the lowest 0-based index of a
+// server that it is connected to, directly or not. Empty if there is only one side.
 [[nodiscard]] std::vector<std::size_t> PartitionSides(const Simulation& sim);
 
 // Whether a hold stops the requests that `from` sends for `need`, or the replies to them.
 [[nodiscard]] bool AreMessagesHeld(const Simulation& sim, NodeId from, NodeId to, Need need);
-// Whether the RequestVotes of `from` get to `to`, whatever `to` makes of them. `to` need not exist.
+// Whether the RequestVotes of `from` reach `to`, even if it rejects them. `to` need not exist.
 [[nodiscard]] bool VoteRequestsArrive(const Simulation& sim, NodeId from, NodeId to);
 // Retries make up for a loss rate below this one.
 constexpr PartsPerMillion kHighLossRate = kRatioOne / 4;
 
 // The longest that a write to this server's disk takes, including the write in progress.
 [[nodiscard]] Micros WriteTime(const Simulation& sim, NodeId id);
-// Whether that exceeds the longest election timeout, or the disk is hung.
+// Whether `WriteTime` exceeds the longest election timeout, or the disk is hung.
 [[nodiscard]] bool HasSlowDisk(const Simulation& sim, NodeId id);
-// Whether a write to such a disk is under way. The server's replies wait for it.
+// Whether the server has a slow disk with a write in progress. The server's replies wait for it.
 [[nodiscard]] bool WaitsForDisk(const Simulation& sim, NodeId id);
 
-// Whether its election timer runs, and even its longest timeout can elapse between two heartbeats
-// or within a round trip.
+// Whether the server's election timer runs, and even its longest timeout can elapse between two
+// heartbeats or within a round trip.
 [[nodiscard]] bool HasShortTimeout(const Simulation& sim, NodeId id);
 
 // ---- Logs ----

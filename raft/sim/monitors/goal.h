@@ -59,7 +59,7 @@ class GoalWatch {
     std::vector<std::uint64_t> request_ids_{};  // The request in question and its retries.
 };
 
-// Returns the goal for which the cluster has waited longer than its timeouts explain, or nullopt.
+// Returns a goal that the cluster should have reached by now, given its timeouts, or nullopt.
 [[nodiscard]] std::optional<Goal> OverdueGoal(const Cluster& cluster);
 
 // Returns the latest committed configuration, ignoring uncommitted changes and elections.

@@ -56,7 +56,7 @@ LocalizedText Shown(const Value& value) {
     return LocalizedText(QuoteIfLikeServer(*value));
 }
 
-// "C2 read x=1 from S5 (request sent at 300ms)".
+// Returns the format of a response: "C2 read x=1 from S5 (request sent at 300ms)".
 MsgId Claiming(bool is_write, const Value& result) {
     if (is_write)
         return _("{server}'s reply {value} to {operation} (sent at {asked}) is impossible");
@@ -284,7 +284,7 @@ bool LinearizabilityMonitor::IsRefutedBySearch(std::size_t key_index, Micros at)
     std::vector<OpenCall*> open_calls;
     const std::vector<SearchOperation> history = HistoryOf(key_index, open_calls);
 
-    // Most violations need no earlier read. Without those, the order of most writes is irrelevant,
+    // Most violations do not involve earlier reads. Without them, most write orders are equivalent,
     // and the search is much smaller.
     std::vector<SearchOperation> without_reads = history;
     std::erase_if(without_reads, [&](const SearchOperation& call) {
@@ -312,7 +312,7 @@ bool LinearizabilityMonitor::IsRefutedBySearch(std::size_t key_index, Micros at)
             key.is_value_known = true;
         }
     }
-    key.old_values.clear();  // They were not overwritten now, as `Execute` assumes.
+    key.old_values.clear();  // `Execute` wrongly recorded them as overwritten just now.
 
     const bool is_refuted = result.outcome == kImpossible && !key.forgot_abandoned;
     key.is_violated = key.is_violated || is_refuted;

@@ -45,11 +45,11 @@ struct LinearizabilityViolation {
 // and a history is linearizable if it is so for each key.
 //
 // The monitor maintains one linearization of each key, the witness, which it extends by the writes
-// that the caller proposes. A write's response must be the result that it has in the witness, and a
-// read's a value that the witness had while the read was pending. That proves the history
-// linearizable, whatever was proposed. If a response does not fit, the monitor searches the key's
-// recent operations for another witness, and only a completed search reports a violation. If the
-// search proves nothing, `why_unchecked` says so.
+// that the caller proposes. A write must return its result in the witness, and a read must return a
+// value that the witness had while the read was pending. That proves the history linearizable,
+// whatever was proposed. If a response does not fit, the monitor searches the key's recent
+// operations for another witness, and only a completed search reports a violation. If the search
+// proves nothing, `why_unchecked` says so.
 //
 // The monitor is a value. Its size grows with the keys and the pending operations, but not with the
 // length of the run.
@@ -61,8 +61,8 @@ class LinearizabilityMonitor {
     static constexpr std::int64_t kSearchStepsPerResponse = 1000;
     // A search sees the whole history of a key while it has fewer completed operations than this.
     static constexpr std::size_t kWholeHistoryMax = 128;
-    // The most that is kept for one key of each of these: completed operations, abandoned writes,
-    // and values that pending reads may return.
+    // The limit per key for each of these: completed operations, abandoned writes, and values that
+    // pending reads may return.
     static constexpr std::size_t kKeptPerKeyMax = 2048;
 
     // Starts an operation. REQUIRES: its id is new and not 0.
@@ -108,7 +108,7 @@ class LinearizabilityMonitor {
     };
     // An operation without a response: pending or abandoned.
     struct OpenCall : Call {
-        std::size_t key_index = 0;         // Index into `keys_`.
+        std::size_t key_index = 0;         // Into `keys_`.
         std::uint32_t executions_max = 1;  // How often it may take effect,
         std::uint32_t executions = 0;      // and how often it does in the witness.
         std::vector<std::int64_t> sums{};  // An increment's results in the witness.
@@ -137,7 +137,7 @@ class LinearizabilityMonitor {
         std::size_t trim_at_size = kWholeHistoryMax;
         Sequence forgotten_until = 0;
         std::vector<OpenCall> abandoned{};  // Writes only.
-        bool forgot_abandoned = false;      // Then no search can prove a violation.
+        bool forgot_abandoned = false;      // If true, no search can prove a violation.
 
         // For explanations: the sum of all increments invoked; nullopt after a put, a delete, a
         // negative increment or a violation.

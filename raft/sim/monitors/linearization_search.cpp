@@ -166,7 +166,7 @@ class LinearizationSearch {
         for (const Call& call : calls_) {
             if (call.kind == Call::Kind::kRead) read_values.insert(call.value);
             if (call.kind != Call::Kind::kIncrement) continue;
-            if (!call.is_required()) return;  // It can carry any value to a response.
+            if (!call.is_required()) return;  // Any value may then be observed.
             // Subtracts with wrapping: -amount is ~amount + 1.
             incremented_numbers.insert(SumOf(SumOf(call.value.number, ~call.amount), 1));
         }

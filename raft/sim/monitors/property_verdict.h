@@ -14,7 +14,7 @@ struct PropertyVerdict {
     enum class Kind : std::uint8_t {
         kHolds,
         kNotChecked,
-        kNotLinearizable,  // As an option permits, so it is not a violation.
+        kNotLinearizable,  // An option permits this, so it is not a violation.
         kViolated,
     };
 

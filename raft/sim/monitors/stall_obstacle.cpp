@@ -1,4 +1,4 @@
-// Finds what blocks a cluster with changed rules. No check is about a particular change.
+// Finds what blocks a cluster in which a bug changes Raft's rules. No check is specific to one bug.
 #include <tuple>
 #include <vector>
 
@@ -54,7 +54,7 @@ void AddCommitObstacles(std::vector<StallObstacle>& obstacles, const Simulation&
         }
         return obstacles.push_back({kTooFewReplicas, leader.id(), index, count, needed});
     }
-    // The servers that are down are not needed then.
+    // The entry has enough replicas, so servers that are down are not an obstacle.
     if (index != next) obstacles = {{kEarlierTerm, leader.id(), index, next}};
 }
 
@@ -91,7 +91,7 @@ void StallDetector::AddElectionObstacles(std::vector<StallObstacle>& obstacles,
         if (Number(server.id()) > campaigns_.size()) continue;
         const Campaigns& own = campaigns_[Number(server.id()) - 1];
         if (own.counted_at < last_had_leader_at_) continue;
-        // Of equal tallies, the first is the one that an outline tells.
+        // Among equal tallies, prefer the earliest, which is the one that `OutlineOf` reports.
         if (best == nullptr || IsHigherTally(own.best_tally, best->best_tally) ||
             (!IsHigherTally(best->best_tally, own.best_tally) &&
              own.counted_at < best->counted_at)) {

@@ -30,8 +30,8 @@ bool ReachesCluster(const Simulation& sim, NodeId id, const Server& leader) {
 
 // ---- Time limits ----
 
-// One message and one disk write, without the disks that are slow and the links that take longer
-// than `timeout`: otherwise one hung disk would hide every stall.
+// The longest time for one message and one disk write. Ignores slow disks, and links slower than
+// `timeout`: otherwise one hung disk would hide every stall.
 Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
     Micros fsync = 0;
     for (const Server& server : sim.servers) {
@@ -47,7 +47,7 @@ Micros MessageAndWrite(const Simulation& sim, Micros timeout) {
 
 // How long the cluster may take to recover from a disturbance.
 Micros GracePeriod(const Simulation& sim) {
-    // An election has to win the latest configuration that any server knows.
+    // A candidate needs a majority of the latest configuration that any server knows.
     const Server& latest = *std::ranges::max_element(
         sim.servers, {}, [](const Server& server) { return server.node().log().last(); });
     std::optional<Micros> timeout;  // The shortest among the servers that can win.
@@ -80,7 +80,7 @@ Micros ProgressLimit(const Simulation& sim, const Server& leader) {
                     kTimeoutsToWait * std::max(longest_timer, MessageAndWrite(sim, timeout)));
 }
 
-// Whether a server could win an election, but not without a disk that is slow.
+// Whether an election can be won only with the help of a slow disk.
 bool NeedsSlowDisks(const Simulation& sim) {
     const auto has_slow_disk = [&](const Server& server) { return HasSlowDisk(sim, server.id()); };
     return std::ranges::any_of(sim.servers, has_slow_disk) &&
@@ -97,7 +97,7 @@ bool HasDisruptiveTimeout(const Simulation& sim) {
            });
 }
 
-// One such link is enough to depose every leader, because the voter at its end times out.
+// One congested link is enough to depose every leader, because the voter at its end times out.
 bool HasCongestedLink(const Simulation& sim) {
     for (const Server& to : sim.servers) {
         if (!IsRunning(sim, to.id()) || !to.node().configuration().IsVoter(to.id())) continue;
@@ -185,7 +185,7 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
         const bool was_requested =
             change.reason == RoleReason::kManualCampaign || change.reason == RoleReason::kTransfer;
         if (was_requested) elected_count_ = 0;
-        // Without a vote the term does not rise: every pre-candidacy counts by itself.
+        // PreVote does not increment the term, so each pre-candidacy counts as an election.
         if (change.to == Role::kPreCandidate || change.term > last_candidacy_term_) {
             failed_elections_ += 1;
         }
@@ -254,7 +254,7 @@ void StallDetector::WatchHeldBack(const Simulation& sim, const Server& server, I
 
 void StallDetector::CheckForStalls(Simulation& sim, Micros until) {
     while (next_check_at_ <= until) {
-        sim.SetNow(next_check_at_);  // Nothing has happened since, and nothing has changed.
+        sim.SetNow(next_check_at_);  // The state has not changed since the last event.
         next_check_at_ += kMinStallDuration;
         // Waiting for the user in a manual mode is not a stall.
         const bool is_manual = sim.options.clock_mode == DriveMode::kManual ||
@@ -263,7 +263,7 @@ void StallDetector::CheckForStalls(Simulation& sim, Micros until) {
                                sim.options.request_mode == DriveMode::kManual;
         if (is_manual) disturbed_at_ = sim.now;
         Micros grace_period = GracePeriod(sim);
-        // Where disks are in the way, there is no need to wait for the slowest election timer.
+        // If slow disks block the election, do not wait for the slowest election timer.
         if (NeedsSlowDisks(sim))
             grace_period = std::min(grace_period, ProgressLimit(sim, *sim.servers.begin()));
         CheckNoLeader(sim, grace_period);
@@ -313,7 +313,7 @@ void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
     const bool has_leader = sim.servers.RunningLeader() != nullptr;
     if (has_leader) last_had_leader_at_ = sim.now;
     if (has_leader || reported_no_leader_) return;
-    // Where slow disks have ended the last leadership, the stall began with their writes.
+    // If slow disks ended the last leadership, the stall began with their writes.
     Micros since = last_had_leader_at_;
     if (NeedsSlowDisks(sim)) {
         for (const Server& server : sim.servers) {
@@ -352,7 +352,7 @@ void StallDetector::CheckCommitHeldBack(Simulation& sim) {
 void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     const Server* leader = nullptr;  // Of several leaders, the last to hear a majority.
     Micros latest_heard_at = 0;
-    bool has_pending_change = sim.HasWaitingChange();  // Or one is uncommitted.
+    bool has_pending_change = sim.HasWaitingChange();  // The loop adds uncommitted changes.
     for (const Server& server : sim.servers) {
         if (!IsRunning(sim, server.id()) || server.node().leading() == nullptr) continue;
         has_pending_change = has_pending_change || server.node().configuration_pending();
@@ -481,7 +481,7 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
     }
     if (lag.Advance(*progress, leader_commit - follower_index)) lag.last_progress_at = sim.now;
     if (lag.reported) return;
-    // Frequent samples tell a snapshot loop from snapshots that happen to coincide with samples.
+    // Sample more often, to tell a snapshot loop from occasional snapshots.
     if (is_installing) next_check_at_ = std::min(next_check_at_, sim.now + limit / 16);
     const Micros since =
         std::max({lag.last_progress_at, leader_since_, stalled_at_, backed_off_at_});

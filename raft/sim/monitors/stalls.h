@@ -35,14 +35,14 @@ class StallDetector {
   public:
     // The first 100 stalls reported.
     [[nodiscard]] const std::vector<StallEvent>& all() const { return stalls_; }
-    // The number of all stalls reported.
+    // Includes the stalls that `all` omits.
     [[nodiscard]] std::uint64_t count() const { return stall_count_; }
     [[nodiscard]] Micros next_check_at() const { return next_check_at_; }
     // The number of consecutive elections without a winner.
     [[nodiscard]] std::uint32_t failed_election_count() const { return failed_elections_; }
 
-    // The term of the most recent election that was won, and since when its winner has led without
-    // a pause; both 0 before the first.
+    // The term of the latest successful election, and since when its winner has led without a
+    // pause. Both are 0 until an election succeeds.
     [[nodiscard]] Term last_won_term() const { return last_won_term_; }
     [[nodiscard]] Micros leader_since() const { return leader_since_; }
 
@@ -78,7 +78,7 @@ class StallDetector {
   private:
     // A follower's attempt to store and commit everything up to `target_index`.
     struct Lag {
-        Index target_index = 0;  // The leader's commitIndex when it was found behind; 0: it is not.
+        Index target_index = 0;  // The leader's commitIndex when the lag was found; 0: no lag.
         Micros last_progress_at = 0;
         Index smallest_gap = 0;    // The closest that it has come to the leader's commitIndex.
         Index snapshot_index = 0;  // The last index of the snapshot that it was last sent,
@@ -98,7 +98,7 @@ class StallDetector {
     };
 
     Campaigns& CampaignsOf(NodeId candidate);
-    // Returns what blocks the cluster. `server` is that of the stall's event.
+    // Returns what blocks the cluster. `server` is the `Event::server` of the stall.
     [[nodiscard]] std::vector<StallObstacle> FindObstacles(const Simulation& sim, Stall kind,
                                                            std::optional<NodeId> server) const;
     void AddElectionObstacles(std::vector<StallObstacle>& obstacles, const Simulation& sim) const;
@@ -127,7 +127,6 @@ class StallDetector {
     std::uint64_t stall_count_ = 0;
     // No new stall can be due before this time.
     Micros next_check_at_ = kMinStallDuration;
-    // The time of the last external action on the cluster.
     Micros disturbed_at_ = 0;
 
     // No leader: when there last was one, and the failed elections since, counted by term.
@@ -135,7 +134,7 @@ class StallDetector {
     Term last_candidacy_term_ = 0;
     std::uint32_t failed_elections_ = 0;
     bool last_term_has_rivals_ = false;  // `last_candidacy_term_` has several candidates,
-    std::uint32_t split_votes_ = 0;      // and so had this many terms in a row before it.
+    std::uint32_t split_votes_ = 0;      // as did this many consecutive terms before it.
     bool reported_no_leader_ = false;
     std::vector<Campaigns> campaigns_{};  // By server, S1 first.
 

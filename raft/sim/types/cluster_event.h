@@ -53,10 +53,10 @@ struct MessageEvent {
     std::optional<Micros> due_at{};
     LossReason loss_reason = LossReason::kNone;
     MessageId original_id = 0;  // For `kDuplicated`: the message that was copied.
-    // In an imported trace: its fields as printed there.
+    // For an imported trace: the message's fields as the trace prints them.
     std::shared_ptr<const std::string> raw_fields{};
-    // For `kSent`, if the message has waited for a disk write, which is then the event's cause: see
-    // `DeferredMessage::input_event`. Otherwise 0.
+    // For a `kSent` message that waited for a disk write: `DeferredMessage::input_event`, since the
+    // event's cause is then the write. Otherwise 0.
     EventId input_event = 0;
 };
 
@@ -75,7 +75,7 @@ struct PersistEvent {
     bool operator==(const PersistEvent&) const = default;
 };
 
-// A fault of a disk. The first four are its possible conditions; the others damage its data.
+// A fault of a disk. The first four are values of `Disk::condition`; the others damage data.
 enum class DiskFault : std::uint8_t {
     kOk,
     kWriteError,  // The next write fails.
@@ -85,13 +85,13 @@ enum class DiskFault : std::uint8_t {
     kNoSnapshot,  // The durable snapshot is missing.
 };
 
-// What happened to a disk. The first six report a `DiskFault`, and match it.
+// What happened to a disk. The first six have the same values as in `DiskFault`.
 enum class DiskReason : std::uint8_t {
     kOk,
     kWriteError,
     kFull,
     kHung,
-    kDamaged,  // The entry `index`.
+    kDamaged,  // The entry `index` is unreadable.
     kNoSnapshot,
     kWriteFailed,
     kNoSpace,  // A write failed, because the disk is full.
@@ -132,8 +132,8 @@ enum class LifecycleChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResu
 
 struct LifecycleEvent {
     LifecycleChange change = LifecycleChange::kCrashed;
-    std::optional<Stage>
-        crash_stage{};      // For `kCrashed`: the stage, if the crash was armed for one.
+    // For `kCrashed`: the stage, if the crash was armed for one.
+    std::optional<Stage> crash_stage{};
     bool graceful = false;  // For `kCrashed`: a graceful shutdown by `stop`.
     // For `kCrashed` and `kRestarted`: the state on disk.
     HardState hard_state{};
@@ -182,9 +182,9 @@ enum class RequestStep : std::uint8_t {
     kRetried,           // The client sent it again.
     kAnswered,          // It finished with `status`, and with `value` if it succeeded.
     kRejectedStale,     // A validated read returned older state than the client has seen.
-    kRequestInTransit,  // `fate` befell the request on its way to `Event::server`.
-    kReplyInTransit,    // `fate` befell that server's reply.
-    // The entry `entry_id` executed the command, as `last_applied_entry.index` already had.
+    kRequestInTransit,  // `fate` happened to the request on its way to `Event::server`.
+    kReplyInTransit,    // `fate` happened to the reply from `Event::server`.
+    // The command was executed twice: at `last_applied_entry.index`, and now at `entry_id`.
     kExecutedAgain,
 };
 
@@ -199,14 +199,14 @@ struct RequestEvent {
     // the leader that stepped down and reported it.
     std::optional<NodeId> leader_hint{};
     std::optional<std::string> value{};
-    std::optional<ReadMode> read_mode{};  // The read mode; nullopt if not a read.
-    EntryId
-        last_applied_entry{};  // For replies to reads: the last entry in the state that was read.
+    std::optional<ReadMode> read_mode{};  // nullopt if not a read.
+    // For replies to reads: the last entry in the state that was read.
+    EntryId last_applied_entry{};
     bool is_implicit_registration = false;  // See `Request::is_implicit_registration`.
     bool is_stale = false;                  // See `Request::is_stale`.
     bool is_duplicate = false;              // See `Request::is_duplicate`.
-    // For the steps in transit. `kLost` means that the link was cut. The other end of the link is
-    // `forwarder`, or the client if that is `NodeId{}`.
+    // For `kRequestInTransit` and `kReplyInTransit`. `kLost` means that the link was cut. The other
+    // end of the link is `forwarder`, or the client if that is `NodeId{}`.
     MessageFate fate = MessageFate::kSent;
     NodeId forwarder{};
     std::string operand{};  // See `Request::operand`.
@@ -226,7 +226,7 @@ struct LinkEvent {
     LinkChange change = LinkChange::kCut;
     NodeId from{};
     NodeId to{};
-    ClientId client{};  // If set, it is at the end that is `NodeId{}`.
+    ClientId client{};  // If set, the client replaces whichever of `from` and `to` is `NodeId{}`.
 };
 
 // An action of the user or a script. It is the root cause of the events that follow from it.
@@ -234,7 +234,6 @@ struct CommandEvent {
     Command command{};
 };
 
-// A safety property was violated.
 struct ViolationEvent {
     Property property = Property::kElectionSafety;
     LocalizedText detail{};
@@ -271,9 +270,9 @@ enum class StallCause : std::uint8_t {
     kShortTimeout,    // See `HasShortTimeout`.
     kSplitVotes,      // `count` consecutive terms had several candidates and no winner.
     kDeposed,         // The last leader to step down saw a higher term.
-    kLostQuorum,      // It failed CheckQuorum.
-    kLeftEarly,       // It was being removed (bug leave-at-once).
-    kUncountedSelf,   // It did not count itself (bug check-quorum-without-self).
+    kLostQuorum,      // That leader failed CheckQuorum.
+    kLeftEarly,       // That leader was being removed (bug leave-at-once).
+    kUncountedSelf,   // That leader did not count itself (bug check-quorum-without-self).
     kNoOwnEntry,      // The leader has no entry of its own term to commit (§3.6.2).
     kOwnDisk,         // The event's server waits for its slow disk.
     kLeaderDiskFull,  // The leader's disk is full.
@@ -282,10 +281,10 @@ enum class StallCause : std::uint8_t {
     kClientLink,      // A cut or a hold stops the client's requests or the replies to them.
     kClientLoss,      // The client's only request, or the reply to it, was lost.
     kNoRetry,         // The client asked one server, once, and still waits for that server.
-    kNotKnown,        // No check found a cause. It must come last.
+    kNotKnown,        // No check found a cause. Must be the last enumerator.
 };
 
-// The voters that a count refers to. A joint configuration has the last two.
+// The voters that a count refers to. `kOld` and `kNew` apply during a membership change.
 enum class CountedVoters : std::uint8_t { kAll, kOld, kNew };
 
 // The result of a check in raft/sim/monitors/diagnosis.h.
@@ -294,20 +293,20 @@ struct Diagnosis {
     std::uint32_t count = 0;
     std::uint32_t majority_size = 0;
     CountedVoters counted_voters = CountedVoters::kAll;
-    // What `count` does not say: the server is connected to a learner, or a majority hears it.
+    // Whether the server is connected to a learner, and whether its messages reach a majority.
     bool reaches_learner = false;
     bool is_heard = false;
 };
 
 struct TimerFired {
     Timer timer = Timer::kElection;
-    // `WhyNoCommit`, if this is a heartbeat and the leader has committed nothing since its last.
+    // `WhyNoCommit`, if this is a heartbeat and nothing was committed since the previous one.
     Diagnosis why_no_commit{};
     Diagnosis why_no_read{};  // `WhyNoRead`, if this is a heartbeat and a read is waiting.
     Diagnosis why_no_win{};   // `WhyNoWin`, if this is the election timeout of a candidate.
 };
 
-// One thing that blocks a cluster with changed rules, whose stall no fault explains.
+// One obstacle to progress, for a stall that no fault explains because a bug changes Raft's rules.
 struct StallObstacle {
     enum class Kind : std::uint8_t {
         kDown,            // `servers` are down.
@@ -399,8 +398,8 @@ struct GroundTruth {
     // Whether any server had committed `first_lost_entry`; nullopt if that is unknown.
     std::optional<bool> was_committed{};
     // The end of the server's log, from `first_index` on, once it has handled the whole input.
-    // `LogChanged`: from the first changed entry. A start: the latest entries. A granted vote: the
-    // entries that the candidate lacks.
+    // `LogChanged`: from the first changed entry. A server's start: the latest entries. A granted
+    // vote: the entries that the candidate lacks.
     Index first_index = 0;
     Entries entries{};
     // A leader's commit: the servers that it counted, although their disks lack one of the entries.

@@ -1,4 +1,4 @@
-// `Command`: a type-erased script command. The concrete commands are in raft/sim/script/.
+// `Command`: a type-erased script command. The concrete commands are in raft/sim/commands/.
 //
 // Menu entries, keys, drags and script lines all produce a `Command` and pass it to `Cluster::Do`,
 // which is the only way to act on a cluster.
@@ -16,8 +16,7 @@ namespace raft::sim {
 
 struct Simulation;
 
-// Stands in a command's struct for the word "leader", until `NameLeader` replaces it. No server has
-// this id.
+// The server id that represents the word "leader" in a command until `NameLeader` replaces it.
 constexpr NodeId kLeaderPlaceholder{1'000'000};
 
 // Classifies commands. The order matters: kinds up to `kNewCluster` are actions (see `IsAction`).
@@ -102,7 +101,8 @@ class Command {
     Status DoOn(Simulation& sim) const;
     [[nodiscard]] bool stages_timers() const { return type_->stages_timers(value_.get()); }
 
-    // The parser attaches this to a command whose struct contains `kLeaderPlaceholder`.
+    // The source text, which the parser attaches to a command whose struct contains
+    // `kLeaderPlaceholder`.
     struct Unresolved {
         std::string text;
         // Parses `text` again with the leader of `sim`, and on success stores the result.

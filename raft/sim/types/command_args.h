@@ -112,8 +112,8 @@ struct ClientHop {
 };
 
 // Matches messages: "AppendEntries S1 -> S3", "S1 -> S3", "-> S3". Unset fields match anything,
-// except that a filter with a `client_type` matches only clients' messages ("ClientReply", "C1 ->
-// S2"), and any other filter only Raft's.
+// except that a filter with a `client_type` matches only client messages (such as "ClientReply"),
+// and any other filter only messages between servers.
 struct MessageFilter {
     std::optional<MessageType> type{};
     std::optional<NodeId> from{};
@@ -159,7 +159,7 @@ struct ScreenTargets {
     std::vector<NodeId> servers{};
     std::vector<EntryOf> entries{};
     std::optional<MessageFilter> message_filter{};
-    std::vector<ClientId> clients{};  // Only at one end of an arrow, whose other end is a server.
+    std::vector<ClientId> clients{};  // Only for an arrow between a client and a server.
 
     [[nodiscard]] bool empty() const {
         return servers.empty() && entries.empty() && !message_filter && clients.empty();
@@ -183,7 +183,7 @@ enum class ScreenPart : std::uint8_t {
     kSessions,   // The serial numbers of commands, and the session table of each state machine.
     kLeases,     // The time left on each lease. Drawn only with `kClients`.
     kCommitted,  // In a figure: the committed prefix, marked once below the logs.
-    kLegend,     // Of a figure. Without it, marks are labeled in place.
+    kLegend,     // A figure's legend. Without it, marks are labeled in place.
     kBranches,   // All logs twice: at the end of the first branch, and now.
     kWaiting,    // The cost of an election timeout, with a slider for it.
 };

@@ -1,6 +1,6 @@
 // Tables with one row per enumerator, and the names of enumerators in scripts and JSON.
 //
-// An enumeration has a table if `TableOf` is declared for it: here, or for a verdict in
+// An enumeration has a table if `TableOf` is declared for it, either here or (for verdicts) in
 // raft/explain/verdicts/verdicts.h. External programs depend on the names, which are never
 // translated.
 #pragma once

@@ -51,7 +51,7 @@ BugSet ClusterOptions::BugsOn(NodeId server) const {
 NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server) {
     NodeOptions node_options = options.node;
     node_options.bugs = options.BugsOn(server);
-    // These two changes of a rule amount to an option.
+    // These two bugs are implemented by overriding an option.
     if (node_options.bugs.Has(Bug::kSendOneEntry)) node_options.max_entries_per_append = 1;
     if (node_options.bugs.Has(Bug::kNoHeartbeats))
         node_options.heartbeat_interval = 24 * 3600 * kSecond;

@@ -32,8 +32,7 @@ enum class DefaultRead : std::uint8_t {
 
 // Each option is described for users in `kOptions` below. The defaults are the paper's Figure 2.
 struct ClusterOptions {
-    // The same for all servers, except as `server_by_bug` says. Durations are on each server's own
-    // clock.
+    // The same for all servers, except for `server_by_bug`. Durations use each server's own clock.
     NodeOptions node{};
     // For each bug in `node.bugs`: the number of the only server that has it, or 0 for all servers.
     std::array<std::uint8_t, kBugCount> server_by_bug{};
@@ -71,7 +70,7 @@ struct ClusterOptions {
 };
 
 // Returns the options of `cluster N extended`: the extensions that most implementations have, disk
-// writes that take time, and a less even network.
+// writes that take time, and more variable latency.
 [[nodiscard]] ClusterOptions ExtendedOptions();
 // Returns the options that `server` runs with: `options.node` with its own bugs.
 [[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server);
@@ -121,7 +120,7 @@ enum class OptionName : std::uint8_t {
     kRequests,
     kClientSessions,
     kClientRetry,
-    // The rest change the protocol, so the sandbox names them beside "Figure 2" when they are set.
+    // The rest change the protocol, so the sandbox lists any that are set as variants of Figure 2.
     kLeaderDisk,
     kCatchUp,
     kForward,

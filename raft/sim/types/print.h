@@ -19,14 +19,14 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintRate(PartsPerMillion rate);         // "1.5"
 [[nodiscard]] std::string PrintSize(std::uint64_t bytes);          // "100B" "1.5MB"
 [[nodiscard]] std::string PrintBandwidth(Bandwidth bandwidth);     // "2MB/s" "unlimited"
-// Names one end of a link: `server`, or `client` if that is `NodeId{}`.
+// Names one end of a link: `server`, or `client` if `server` is `NodeId{}`.
 [[nodiscard]] std::string PrintEnd(NodeId server, ClientId client);
 [[nodiscard]] std::string Quote(std::string_view text);          // In quotes.
 [[nodiscard]] std::string QuoteIfNeeded(std::string_view text);  // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
-// Formats a key or a value for a sentence. It is quoted if it contains a server's id, because the
-// servers' names replace all ids outside quotes.
+// Formats a key or a value for a sentence. It is quoted if it contains a server's id, because
+// unquoted ids are later replaced by the servers' display names.
 [[nodiscard]] std::string QuoteIfLikeServer(const std::string& text);
 // Like `QuoteIfNeeded`, but also quotes what `QuoteIfLikeServer` does.
 [[nodiscard]] std::string QuoteKeyOrValue(const std::string& value);
@@ -55,7 +55,7 @@ inline constexpr Index kEntriesPerRangeMax = 200;
 
 // ---- Keywords ----
 
-// By `ClientMessageType`.
+// Indexed by `ClientMessageType`.
 inline constexpr const char* kClientMessageNames[] = {"ClientRequest", "ClientReply"};
 
 // The event kinds, as named in JSON and by the `events` query.
@@ -70,7 +70,7 @@ inline constexpr const char* kEventKinds[] = {
     "resume", "wipe", "edit", "disk", "command", "say", "violation", "stall", "seen"};
 // clang-format on
 
-// Joins two sentences as each language does. Either may be empty.
+// Joins two sentences with each language's separator. Either may be empty.
 [[nodiscard]] LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second);
 
 }  // namespace raft::sim

@@ -42,7 +42,6 @@ class Status {
         if (auto raft_status = (__VA_ARGS__); !raft_status.ok()) return raft_status; \
     } while (false)
 
-// Returns an error with code `kRefused`.
 [[nodiscard]] inline Status Refused(LocalizedText reason) {
     return {Status::Code::kRefused, std::move(reason)};
 }

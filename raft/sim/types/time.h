@@ -35,8 +35,8 @@ struct Range {
 // How far a run has progressed along one branch of the history.
 //
 // Two positions on the same path are equal if `action_count`, `step_count`, `stage_count` and `at`
-// are. The other fields follow from these. They allow the way from one position to a later one to
-// be written as `run`, `step` and `step stage` commands without simulating it.
+// are. The other fields follow from these. They let the path from one position to a later one be
+// written as `run`, `step` and `step stage` commands without simulating it.
 
 struct Position {
     std::uint64_t action_count = 0;  // Actions executed; counted by `History`, not by the cluster.
@@ -44,8 +44,8 @@ struct Position {
     std::uint64_t stage_count = 0;   // Server stages run.
     Micros at = 0;
 
-    std::uint64_t steps_at_current_time =
-        0;                                // How many of `step_count` happened exactly at time `at`.
+    // How many of `step_count` happened exactly at time `at`.
+    std::uint64_t steps_at_current_time = 0;
     std::uint32_t stages_since_step = 0;  // Stages run since the last step.
     bool is_quiescent = true;             // No server is in the middle of an input.
 

@@ -106,7 +106,7 @@ void ReadTableNames(const StateTable& table, ParsedTable& parsed) {
     }
 }
 
-// Returns nullopt for a blank cell. Unless it has a number in [`min`, `max`], also adds an error.
+// Returns nullopt for a blank cell. Other text must be a number in [`min`, `max`], or is an error.
 std::optional<std::uint64_t> ReadTableNumber(std::string_view cell, std::uint64_t min,
                                              std::uint64_t max, TableError error,
                                              std::vector<TableError>& errors) {

@@ -15,7 +15,7 @@
 
 namespace raft::verify {
 
-// Limits that keep the table quick to check after every key.
+// Limits that keep the table quick to check after every keystroke.
 constexpr std::size_t kTableRowsMax = sim::kServersMax;
 constexpr std::size_t kTableEntriesMax = 200;  // In one log.
 
