@@ -12,12 +12,12 @@ namespace app::shell {
 // result refers to all arguments.
 [[nodiscard]] views::AppState AppStateOf(Workspace& workspace, views::UiState& ui,
                                          views::UiState& slides_ui, const Platform& platform);
-// Returns the part of it that any view of `run` needs. The next four functions add more.
+// Returns the fields that any view of `run` needs. The next four functions add more.
 [[nodiscard]] views::AppState AppStateOf(Run& run, const views::UiState& ui,
                                          const Platform& platform);
-// Marks the latest moment, as a page, a figure and a video do.
+// Puts the latest notable event in focus, as on a page, in a figure and in a video.
 void AddMoment(Run& run, views::AppState& app_state);
-// Adds the step to tell and the event in focus.
+// Adds the step for the caption, and the event in focus.
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state);
 // Adds the state before the latest step or, on a page, that of the previous page.
 void AddEarlierCluster(Run& run, views::AppState& app_state);

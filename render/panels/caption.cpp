@@ -1,5 +1,5 @@
-// The caption, which tells the latest step or else the situation; its detail line, with the reason
-// and the fields of a message; and the control for the speed.
+// The caption, which describes the latest step or else the current state; its detail line, with the
+// reason and the fields of a message; and the speed control.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -94,7 +94,7 @@ std::string DisruptionSentence(const View& view) {
         {{"server", view.translator.Server(*server)}});
 }
 
-// Returns a problem that only the user can solve, or else the situation.
+// Describes a problem that only the user can solve, or else the current state.
 std::string StateCaption(const View& view) {
     if (view.IsQuestionOpen()) return {};
     if (std::string disruption = DisruptionSentence(view); !disruption.empty()) return disruption;
@@ -119,7 +119,7 @@ const std::string& StateCaptionDuringPlay(const View& view) {
     return cache.text;
 }
 
-// Returns the step that the screen may tell, or null. A page has its own text, and a step's
+// Returns the step that the caption may describe, or null. A page has its own text, and a step's
 // sentence may name fields that a lesson has not introduced.
 const raft::explain::StepCaption* StepToTell(const View& view) {
     const Narration& narration = view.app_state.narration;
@@ -136,10 +136,10 @@ const raft::explain::StepCaption* StepToTell(const View& view) {
     return is_told ? view.app_state.step : nullptr;
 }
 
-// Returns what the user needs to know more than the details of `step`; empty if there is nothing.
+// Returns advice that takes priority over the details of `step`; empty if there is none.
 std::string AdviceOn(const View& view, const raft::explain::StepCaption& step) {
     namespace sim = raft::sim;
-    // Without a sentence the caption has the situation, which gives the same advice.
+    // Without a sentence the caption shows `StateCaption`, which gives the same advice.
     if (step.sentence.empty()) return {};
     const sim::Event* const event = view.app_state.recent_events.Find(step.event);
     if (event == nullptr) return {};
@@ -161,8 +161,8 @@ std::string AdviceOn(const View& view, const raft::explain::StepCaption& step) {
 // Returns the notice if the caption shows it, or else null.
 const Notice* NoticeInCaption(const View& view) {
     const Notice& notice = view.app_state.notice;
-    // Narration that has a strip of its own is not repeated.
-    // A side run has left the script's texts behind, though going back restores them as notices.
+    // Do not repeat narration that is displayed elsewhere. In a side run, hide the script's texts,
+    // which stepping back restores as notices.
     const auto is_its_text = [&](const raft::sim::Event& event) {
         const auto* const say = std::get_if<raft::sim::SayEvent>(&event.body);
         return say != nullptr && say->text == notice.text;
@@ -304,7 +304,7 @@ float DetailLineFontSize(const View& view) {
     return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
 }
 
-// A step's text turns gray once the picture moves on to the next stop.
+// A step's text turns gray while the next step is being animated.
 Color StepTextColor(const View& view) {
     const bool is_past = view.app_state.is_animating_step && view.app_state.step != nullptr;
     return is_past ? view.theme.text_muted : view.theme.text;
@@ -389,7 +389,7 @@ Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
 }  // namespace
 
 std::string CaptionText(const View& view) {
-    // A hidden caption still answers the user.
+    // A response to the user's action is shown even if the caption is hidden.
     const Notice* const notice = NoticeInCaption(view);
     const bool is_response = notice != nullptr && notice->is_user_response;
     if (!view.ui.caption_open && !is_response) return {};
@@ -468,7 +468,7 @@ void DrawCaption(const View& view, const Rect& panel) {
 }
 
 void DrawRingWithDetailLine(const View& view, Rect area) {
-    // The height of the line does not depend on what it says.
+    // The height of the detail line does not depend on its text.
     const float row_count = view.app_state.narration.is_shown()              ? 2.3F
                             : IsPhoneWidth(WindowSize().x, view.theme.scale) ? 3.8F
                                                                              : 2.7F;

@@ -14,13 +14,12 @@ namespace render::views {
 
 // ---- The top bar and the playback bar ----
 
-// Shows the action's description and shortcut, or why it is disabled, while the last item is
-// hovered.
+// Gives the last item a tooltip: the action's description and shortcut, or why it is disabled.
 void ActionTooltip(const View& view, Action action);
 // Draws the navigation, the title, the badges and the menus' buttons into the current window. Every
-// drawn page and lesson has it; its usual height is `TopBarHeight`.
+// page and lesson has this bar; its usual height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
-// Writes the same bar without the badges. `heading` names the page, also if the bar shows no title.
+// Writes the same bar without the badges. `heading` names the page, even if the bar shows no title.
 // `write_extra` adds the controls that only HTML has.
 void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
                  const std::function<void()>& write_extra);
@@ -84,21 +83,21 @@ void DrawCaption(const View& view, const Rect& panel);
 void DrawRingWithDetailLine(const View& view, Rect area);
 // For a figure: draws the name and the fields of the message in focus at the top of `area`.
 void DrawFocusedMessage(const View& view, const Rect& area);
-// Returns the script's own text or a recent notice, or else the step's sentence, or else the
-// situation. The last two are withheld while a question is open.
+// Returns the first that exists of the script's text, a recent notice, the latest step's sentence
+// and the description of the current state. The last two are withheld while a question is open.
 [[nodiscard]] std::string CaptionText(const View& view);
 // Returns the step's reason and other changes, or its sentence if the caption has another text.
 [[nodiscard]] std::string DetailText(const View& view);
-// Returns whether the user has hidden the caption, to ask what the latest step did. The tabs then
-// withhold that step too, and say so with `kHiddenStepNote`.
+// Returns whether the user has hidden the caption, such as to quiz a class on the latest step. The
+// tabs then withhold that step too, and say so with `kHiddenStepNote`.
 [[nodiscard]] bool HidesStep(const View& view);
 inline constexpr MsgId kHiddenStepNote = _("This step is hidden with the caption.");
-// Returns "+15 ms · 1 heartbeat"; empty if no step is told.
+// Returns "+15 ms · 1 heartbeat"; empty if the caption describes no step.
 [[nodiscard]] std::string ElapsedText(const View& view);
 // Returns the label of a control for `Action::kCaption`.
 [[nodiscard]] MsgId CaptionSwitchLabel(const UiState& ui);
 // Like `CaptionText`, but always up to date, because a video stops until its caption has been read.
-// `step`, unless it is empty, replaces the situation. It needs no ImGui context.
+// A non-empty `step` replaces the description of the current state. Needs no ImGui context.
 [[nodiscard]] std::string VideoCaptionText(const View& view, const raft::LocalizedText& step = {});
 [[nodiscard]] bool CaptionIsError(const View& view);
 // Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With

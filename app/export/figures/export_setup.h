@@ -22,9 +22,9 @@ namespace app::exports {
 [[nodiscard]] views::UiState UiStateFor(const views::ExportOptions& options,
                                         const session::LoadedScript& script);
 
-// ---- Requests of the window. `window` and `window_ui` are what it shows. ----
+// ---- Exports from the window, whose run and UI state are `window` and `window_ui` ----
 
-// Returns `WorkspaceFor` the script of `session::ExportScriptText`.
+// Returns a session at the start of the script that `session::ExportScriptText` generates.
 [[nodiscard]] Result<session::Workspace> WorkspaceFor(session::Run& window,
                                                       const views::UiState& window_ui,
                                                       const views::ExportRequest& request);

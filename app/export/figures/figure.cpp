@@ -69,14 +69,14 @@ struct Shot {
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
-    std::string heading{};  // "(b) S1 crashed."; for an only panel, its title or nothing.
+    std::string heading{};  // "(b) S1 crashed."; for a single panel, its title or nothing.
     std::string caption{};  // Stands below the panel.
     AnnotationLines annotations{};
     const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
     std::vector<views::ViewKind> views;
     std::vector<raft::sim::ScreenPart> hidden_parts;
-    bool hides_messages = false;    // From the ring and, on a slide, with the event in focus.
-    bool has_client_lanes = false;  // In a sequence diagram, even if `hidden_parts` has the cards.
+    bool hides_messages = false;    // In the ring. A slide also hides the event in focus.
+    bool has_client_lanes = false;  // In a sequence diagram, even if client cards are hidden.
     bool folds_logs = false;        // As in `FigureStep`.
     bool has_red_annotations = true;
 };
@@ -110,7 +110,7 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
                                   {{"most", kTimesMax}, {"n", times.size()}})};
 }
 
-// Says what has happened last in `shot` since the event `previous`, or else gives its time.
+// Describes the latest change in `shot` since the event `previous`, or else gives its time.
 std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
     raft::sim::History& history = shot.run->history();
     // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
@@ -209,7 +209,7 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
                                                   : AnnotationsBefore(script, "");
         return shots;
     }
-    // In the compact style of the Raft paper, the script's own marks leave no room for others.
+    // In the compact style of the Raft paper, the script's annotations replace change highlights.
     if (std::ranges::any_of(shots, [](const Shot& shot) {
             return shot.settings.hides_commands && !shot.annotations.empty();
         })) {
@@ -327,10 +327,9 @@ struct PanelCell {
 };
 using PanelRow = std::vector<PanelCell>;
 
-// Divides `width` as evenly as the `needs` of the panels allow. Returns no cells if they do not
-// fit.
+// Divides `width` as evenly as the panels' `needs` allow. Returns no cells if they do not fit.
 PanelRow RowFor(std::span<const float> needs, float width, float gap) {
-    // More than half a page would only tear the figure apart.
+    // A share of more than half a page would only spread the panels too far apart.
     for (int share = views::kHalfPageWidth; share >= 0; --share) {
         PanelRow row;
         float left = 0;
@@ -426,7 +425,7 @@ class FigureLayout {
                 RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
             log_columns_ = panel.log_columns;
         }
-        // The steps of a what-if are not known yet. Its rows stay in place for up to two tallies.
+        // A side run's states are not known yet, so reserve two lines of tallies below the logs.
         if (shots_.front().run->narration().has_left_page()) {
             log_columns_.tally_count = 2;
             log_columns_.overwritten_servers.clear();
@@ -439,7 +438,7 @@ class FigureLayout {
             result.steps.emplace_back(std::move(step.value())).alt_text =
                 AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.language);
         }
-        // Only now are all the marks known that a legend may have to explain.
+        // Draw the legends last, when all the marks that they must explain are known.
         for (std::size_t i = 0; i < shots_.size(); ++i)
             result.steps[i].legend = LegendOf(shots_[i]);
         result.warnings = warnings_;
@@ -449,7 +448,7 @@ class FigureLayout {
     // See `FigureSteps::draw_other_state`. REQUIRES: `DrawSteps` has succeeded.
     [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Run& run) {
         follows_motion_ = true;
-        // What the views learn from this state must not change the layout of the next one.
+        // Measurements of this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
         if (range_.to) range_.to = std::max(*range_.to, run.history().now());
         const Shot shot(run, options_, ui_.language);
@@ -459,7 +458,8 @@ class FigureLayout {
         return step;
     }
 
-    // Logs and rings that are labeled in place know what width they need. Others fill a grid.
+    // Whether panels get the width that they need instead of a grid cell. This applies to the logs
+    // alone or the ring alone, without a legend.
     [[nodiscard]] bool HasOwnWidths() const {
         return !HasLegend() && options_.views.size() == 1 &&
                (HasLogs() || Has(views::ViewById("ring")));
@@ -492,8 +492,8 @@ class FigureLayout {
         return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
     }
 
-    // The cluster chooses one layout for all shots, so it must have seen them all. Returns whether
-    // one of them is crowded.
+    // Runs the ring view on every shot, so that it can choose one layout for all. Returns whether
+    // any shot is crowded.
     bool ShowRingAllShots(Vec2 size) {
         bool is_crowded = false;
         for (const Shot& shot : shots_) {
@@ -506,8 +506,8 @@ class FigureLayout {
         return is_crowded;
     }
 
-    // Finds the least height at which the text of the cluster has its full size, as far as height
-    // helps. The first guess is enough for the discs alone.
+    // Finds the least height, up to a limit, at which the ring's text has its full size. The first
+    // guess fits only the servers' discs.
     void ChooseRingHeight(float panel_width) {
         ring_height_ = width_ + kRingLabelsHeight;
         if (!HasLegend()) return;
@@ -521,8 +521,8 @@ class FigureLayout {
     // Returns the least width of each panel. Also sets `log_columns_`. REQUIRES: `HasOwnWidths`.
     std::vector<float> NeededWidths() {
         if (!HasLogs()) {
-            float width = 153;  // Four fit across a page, and three after two steps.
-            ShowRingAllShots({width_, width_});  // A later partition decides the seats.
+            float width = 153;  // Four rings fit across a page, or three after two `kStep`s.
+            ShowRingAllShots({width_, width_});  // Later partitions affect server positions.
             // A ring with less than this for each server is always crowded.
             constexpr float kWidthPerServer = 22;
             constexpr float kStep = 28;
@@ -536,7 +536,7 @@ class FigureLayout {
         for (const Shot& shot : shots_)
             RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
         log_columns_ = panel.log_columns;
-        // Only now is known what the panels share.
+        // Measure again, now that the shared columns are known.
         std::vector<float> widths;
         for (const Shot& shot : shots_) {
             RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
@@ -545,7 +545,7 @@ class FigureLayout {
         return widths;
     }
 
-    // Close to the next panel, the rule before the states would seem to divide the panels.
+    // With a narrow gap, the line before the state machine column would look like a panel border.
     [[nodiscard]] float ColumnGap() const {
         return kPanelGap * (log_columns_.state_width > 0 ? 2.5F : 1);
     }
@@ -641,7 +641,7 @@ class FigureLayout {
         return !drawing_slides_ || shot.settings.has_explicit_fields ||
                shot.run->lesson().InLesson();
     }
-    // Returns the height that the cluster leaves to three lines of them. A figure grows instead.
+    // Returns the height that a slide reserves for three lines of fields. A figure grows instead.
     [[nodiscard]] float FieldsHeight(const Shot& shot) const {
         return drawing_slides_ && HasFields(shot) ? 4 * theme_.font_size.tiny : 0;
     }
@@ -711,8 +711,8 @@ class FigureLayout {
         return kHeightMax;
     }
 
-    // Annotated logs, and those in the style of the Raft paper, have no tallies. The ring comes
-    // last, because it shrinks for them.
+    // Annotated logs, and those in the style of the Raft paper, have no tallies. The ring is the
+    // last choice, because it must shrink to fit them.
     [[nodiscard]] static views::TallyPlace TallyPlaceOf(const Shot& shot,
                                                         const views::FigurePanel& panel) {
         using enum views::TallyPlace;
@@ -730,7 +730,7 @@ class FigureLayout {
         // Folded logs are laid out as in print, and the slide enlarges them.
         panel.is_slide = panel.names_groups_inside =
             drawing_slides_ && !(shots_.front().folds_logs && draw == &views::DrawLogs);
-        // The rules are those of the event in focus.
+        // The rules view always needs the event in focus.
         panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
                             draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
@@ -764,7 +764,7 @@ class FigureLayout {
                             views::FigurePanel& panel) {
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
-        // A caption tells what has happened since the previous panel. An annotation may not.
+        // A caption covers the time since the previous panel. An annotation may be about any time.
         const bool continues =
             view == views::ViewById("diagram") && !shot.caption.empty() &&
             shot.earlier_cluster != nullptr && shot.earlier_cluster->now() < to &&
@@ -990,8 +990,8 @@ bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
     return parts && std::ranges::count(*parts, part) > 0;
 }
 
-// Hides the marks that nobody has asked for, and switches on those that only `ui` can. Gives each
-// shot its marks.
+// Hides the optional marks that neither `options` nor the script requests, and applies the result
+// to `ui` and to each shot.
 void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
     using enum raft::sim::ScreenPart;
     const bool has_client_lanes = std::ranges::count(options.hidden_parts, kClients) == 0;
@@ -1097,7 +1097,7 @@ raft::LocalizedText SizeTextOf(const Figure& figure) {
 
 Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const views::UiState& ui,
                                     const FigureOptions& options, Vec2 logs_size) {
-    // What `FigureSteps::draw_other_state` keeps alive. It never reads the runs of `shots`.
+    // Kept alive by `FigureSteps::draw_other_state`, which never reads the runs of `shots`.
     struct State {
         views::UiState ui{};
         FigureOptions options{};

@@ -24,7 +24,7 @@ using views::FigureOptions;
 // A finished figure: a display list plus metadata, not yet encoded in a file format.
 struct Figure {
     std::shared_ptr<render::DisplayList> drawing{};
-    double width_mm = 0;  // In millimetres.
+    double width_mm = 0;
     bool use_serif_font = false;
     std::string title{};
     std::string alt_text{};
@@ -43,8 +43,8 @@ struct Figure {
 // Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
 [[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);
 
-// Draws the figure described by `options`. Text is 8 to 10 points high at the given width, and
-// what is narrower is centered. Several times are labelled (a), (b), (c) and carry the script's
+// Draws the figure described by `options`. Text is 8 to 10 points high at the given width, and a
+// narrower drawing is centered. Several times are labelled (a), (b), (c) and carry the script's
 // notes and arrows. Returns an error if a time never occurs in the run, or if part of the cluster
 // would not fit.
 [[nodiscard]] Result<Figure> DrawFigure(session::Run& run, views::UiState& ui,
@@ -56,12 +56,12 @@ struct FigureStep {
     // The annotations among the script lines with these indexes are drawn.
     std::size_t first_line = 0;
     std::size_t end_line = 0;
-    // Otherwise it shows only the state, without the messages and the event in focus.
+    // If false, only the state is drawn, without the messages and the event in focus.
     bool is_about_messages = true;
-    bool is_panel = false;  // It stands beside the earlier steps, and highlights its new entries.
-    // The logs are drawn as in print, and so fold if the legend is hidden. The same in all steps.
+    bool is_panel = false;  // Drawn beside the earlier steps, with new entries highlighted.
+    // Draws the logs as in print, where they fold if the legend is hidden. Equal in all steps.
     bool folds_logs = false;
-    bool has_red_annotations = true;  // Otherwise they have the color of text.
+    bool has_red_annotations = true;  // If false, annotations have the text color.
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

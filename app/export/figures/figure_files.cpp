@@ -1,5 +1,4 @@
-// Saves figures, clips and slides on the desktop. Cairo renders PDF, PNG and SVG with outlined
-// text.
+// Saves figures, clips and slides on the desktop. Cairo renders PDF, PNG and outlined-text SVG.
 
 #include "app/export/figures/figure_files.h"
 
@@ -65,7 +64,7 @@ static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_u
             .Is<raft::sim::Say, raft::sim::Question, raft::sim::Task, raft::sim::ActionPrompt>();
     };
     if (part.is_summary || std::ranges::none_of(open_script.script.lines, is_page)) {
-        // The script of a figure of the logs has every mark.
+        // Export as for a figure of the logs, because that script includes every annotation.
         const views::ExportOptions options{.figure =
                                                FigureOptions{.views = {views::ViewById("logs")}}};
         const Result<std::string> text =
@@ -107,7 +106,7 @@ static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& 
     return WriteFilesTogether(files);
 }
 
-// Short enough for Cancel to respond, and long enough to outweigh drawing the window.
+// A slice is short enough for Cancel to respond, and long compared with drawing a frame.
 static raft::Budget ExportBudget() {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
     return {.should_yield = [deadline] { return std::chrono::steady_clock::now() >= deadline; }};

@@ -20,8 +20,7 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 // font and the metadata. REQUIRES: `pages` is not empty.
 [[nodiscard]] std::string EncodePdf(std::span<const Figure> pages);
 
-// Returns the desktop's services that need no window: figures, clips, slides and the file
-// manager.
+// Returns the desktop services that need no window: figures, clips, slides and the file manager.
 [[nodiscard]] shell::Platform DesktopPlatform();
 
 }  // namespace app::exports

@@ -1,4 +1,4 @@
-// Exports that consist of several files, are incomplete, or need another program's working files.
+// Helpers for exports: all-or-nothing writes, a check for incomplete output, temporary folders.
 #pragma once
 
 #include <optional>
@@ -22,7 +22,7 @@ struct OutputFile {
 
 // Call before saving the output of a command that has failed. Returns an error if that would
 // replace a file, which may hold an earlier, complete result. Standard output, devices and pipes
-// pass.
+// are always allowed.
 [[nodiscard]] std::optional<Error> CheckIncompleteOutput(const std::string& path);
 
 // A new folder in the system's temporary directory. The destructor removes it with its contents.

@@ -128,14 +128,12 @@ std::string PandocNotes(const Slide& slide) {
 
 // ---- PowerPoint ----
 
-// Returns a length as an attribute's value. Pandoc's slides are 9,144,000 English Metric Units
-// wide.
+// Returns a length as an attribute value. Pandoc's slides are 9,144,000 English Metric Units wide.
 std::string PptxLength(float pixels) {
     return '"' + std::to_string(static_cast<int>(pixels * (9'144'000 / kSlideSize.x))) + '"';
 }
 
-// Returns the attribute for the font size of a text with this line height, in hundredths of a
-// point.
+// Returns the font size attribute, in hundredths of a point, for text with this line height.
 std::string PptxFontSize(float line_height) {
     constexpr float kPointsPerPixel = 720 / kSlideSize.x;
     constexpr float kEmsPerLine = 1.21F;
@@ -189,9 +187,9 @@ std::string PptxLayout(bool has_two_columns) {
            "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:sldLayout>";
 }
 
-// Returns pandoc's input files, except the figures. It takes the parts of its default presentation
-// from pptx/ in the data directory if they exist there, so one layout can be replaced without
-// editing a ZIP archive.
+// Returns pandoc's input files, except the figures. Pandoc takes the parts of its default
+// presentation from pptx/ in the data directory if they exist there, so one layout can be replaced
+// without editing a ZIP archive.
 std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& folder) {
     return {{folder.PathOf("pptx/ppt/slideLayouts/slideLayout8.xml"), PptxLayout(false)},
             {folder.PathOf("pptx/ppt/slideLayouts/slideLayout4.xml"), PptxLayout(true)},
@@ -253,8 +251,8 @@ std::string PptxTable(const Slide& slide) {
            "/></a:tblGrid>" + rows + "</a:tbl></a:graphicData></a:graphic></p:graphicFrame>";
 }
 
-// Corrects what pandoc cannot be told in the XML of `deck.slides[index]`. Its text shapes are the
-// title, the list if there is one, and the caption.
+// Patches the XML of `deck.slides[index]` where pandoc cannot be configured. Its text shapes are
+// the title, the list if there is one, and the caption.
 void FinishPptxSlide(const Deck& deck, std::size_t index, std::string& xml) {
     constexpr std::string_view kShape = "<p:sp>";
     constexpr std::string_view kShapeEnd = "</p:sp>";
@@ -309,7 +307,7 @@ std::string PandocMarkdown(const Deck& deck) {
         std::string body = WithSubscripts(MarkdownPoints(slide));
         if (slide.content.bullet_points.empty()) {
             const std::string image = SlideImageName(deck, i);
-            // Alt text would become visible.
+            // Pandoc would display Markdown alt text, so pass it as the image's title.
             body = "![](" + image + " " + PandocString(slide.figure.alt_text) + ")\n\n";
         }
         // Without a paragraph, pandoc would choose another layout.

@@ -40,7 +40,7 @@ class PptxExport final : public raft::Job {
     TemporaryFolder folder_{};
     std::vector<OutputFile> input_files_{};
     std::size_t drawn_count_ = 0;
-    // After `folder_`, so that it ends before that is removed.
+    // Declared after `folder_`, so that pandoc is stopped before the folder is removed.
     std::optional<Subprocess> pandoc_{};
     std::optional<Result<std::string>> result_{};
 };

@@ -47,7 +47,6 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 
 // ---- Steps ----
 
-// The steps that a script has.
 struct StepList {
     bool has_pages = false;
     std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
@@ -64,11 +63,11 @@ struct SlideStep {
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
-    const raft::explain::Summary* summary = nullptr;  // Set if it is a step of that.
-    const raft::sim::Annotation* mark = nullptr;  // The summary's, which is the step's last line.
+    const raft::explain::Summary* summary = nullptr;  // Set for a step of a summary.
+    const raft::sim::Annotation* mark = nullptr;      // From the summary; the step's last line.
     std::string title{};  // Of a summary's step, or of a bookmark that also has a caption.
     raft::course::Example example{};  // Counted within the deck, which may skip and mix steps.
-    std::vector<std::string> server_names{};  // Its texts already have them.
+    std::vector<std::string> server_names{};  // Already substituted in `text` and `title`.
 
     // The result must not outlive the step.
     [[nodiscard]] raft::explain::Translator TranslatorFor(raft::Language language) const {
@@ -142,8 +141,7 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
     return numbers;
 }
 
-// Plays a new run up to step `step_number`. It keeps at most 1 / `run_count` of the usual
-// history.
+// Plays a new run up to step `step_number`, with 1 / `run_count` of the usual history limit.
 Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_list,
                            std::size_t step_number, std::size_t run_count,
                            raft::Language language) {
@@ -324,10 +322,10 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
     return slide_text.Wrap(text, {.size = kSlideCaptionSize}, kSlideWidth).size();
 }
 
-// A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
-// A text that ends with a question, or a titled panel's, is shown in full. A question or task is
-// shown with its choices, and with its introduction if that fits. REQUIRES: the step has no slide
-// title.
+// A caption is as many whole sentences of the step's text as fit on two lines, and at least one. An
+// open question, or the text of a summary step or a titled bookmark, is shown in full. A question
+// or task is shown with its choices, and with its introduction if that fits. REQUIRES: the step has
+// no slide title.
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
@@ -398,7 +396,7 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
         .In(language);
 }
 
-// REQUIRES: the step has been drawn, because its run moves on.
+// REQUIRES: the step has been drawn, because this advances its run.
 std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state_description,
                                  raft::Language language) {
     const raft::course::Narration page = step.run->narration();
@@ -507,7 +505,7 @@ struct SectionLayout {
     float logs_scale = 1.5F;
     // The script has chosen the title and the content of these slides.
     bool has_slide_title = false;
-    float choices_width = 0;  // What the choices of a question take from the right of the figure.
+    float choices_width = 0;  // Reserved right of the figure for a question's choices.
 
     // The scale and the height of the strip for the legend and the banner.
     [[nodiscard]] float strip_scale() const { return std::min(logs_scale, 2.1F); }
@@ -591,7 +589,7 @@ void PlaceViews(std::span<ViewPlacement> placements, float width, float logs_sca
             used_width += placement.bounds.width() * placement.scale;
         }
     }
-    // What is left beyond the minimum gaps is shared evenly, also with the margins.
+    // The spare width is divided evenly among the gaps and the two margins.
     const float extra_gap = (available_width - used_width) / (count + 1);
     float left = extra_gap;
     for (ViewPlacement& placement : placements) {
@@ -645,7 +643,7 @@ class PictureComposer {
         }
         Place(layout.figure_size.x);
         if (questions.empty()) return;
-        // The other slides may use the room of the choices, such as for the notes on the answer.
+        // Slides without choices may use the choices' area, such as for notes on the answer.
         ViewPlacement& last = placements_.back();
         last.bounds.max.x = std::max(BoundsAtAllSteps(questions, placements_.size() - 1).max.x,
                                      last.bounds.max.x - layout.choices_width / last.scale);
@@ -700,8 +698,7 @@ class PictureComposer {
             if (!placement.is_logs_view) continue;
             const float bottom =
                 has_banner_ || has_long_legend_ ? size.y : box.max.y + layout_.strip_height();
-            // In a state that was not measured, the text of a comparison may take the legend's
-            // place.
+            // In a state that was not measured, the logs view may extend over the legend's place.
             if (placed(step.views[view]->Bounds().max).y >
                 bottom - layout_.strip_height() + kOverhangMax)
                 continue;
@@ -820,13 +817,13 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     for (const SlideStep& step : steps) {
         wanted.push_back({step.run.get(), step.first_line, step.end_line,
                           IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
-        // A summary also marks what went well.
+        // A summary's annotations also mark successes, so they are not red.
         wanted.back().has_red_annotations = step.summary == nullptr;
     }
     views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
     if (layout.has_slide_title && figure_options.views.size() == 1) {
-        // As large as five logs, or the names of the roles, allow.
+        // The largest scale at which five logs, or the names of the roles, fit.
         const bool is_logs = figure_options.views[0] == views::ViewById("logs");
         layout.logs_scale = is_logs ? 2.1F : 2.2F;
         figure_options.width_mm = is_logs ? 135 : 147;
@@ -1185,7 +1182,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
             const bool is_later = example.cursor.position <= run.history().cursor().position;
             example = example.Next(ClusterCountAt(run.script().script, step.value().end_line),
                                    run.history(), run.history().cursor());
-            // A summary tells one run, although the mark of each step starts a branch.
+            // A summary describes one run, although each step's annotation starts a branch.
             if (step.value().summary != nullptr && is_later &&
                 example.change == Change::kBackInTime)
                 example.change = Change::kNone;
@@ -1259,7 +1256,7 @@ class SlideShow {
         const auto step = section.draw_other_state(run);
         if (!step.ok()) return nullptr;
         if (!moving_composer_) moving_composer_ = section.composer;
-        // The next slide has the section's layout again, so a short overhang is the lesser evil.
+        // During an animation, tolerate an overhang: the next slide restores the layout anyway.
         if (!is_moving) moving_composer_->MakeRoomFor(step.value());
         return std::make_shared<views::SlidePicture>(
             moving_composer_->Compose(step.value(), false, slide_text_));
@@ -1313,9 +1310,8 @@ class SlideShow {
         return NumberedSection{first_number, std::move(drawn.value())};
     }
 
-    // A side run shows what its captions tell of, also if its slide does not: the servers with
-    // their messages, and the logs once they have entries. A view that the slide names stays.
-    // Returns no views if the slide's own layout will do.
+    // Returns the views for a side run, whose captions need the ring and, once there are entries,
+    // the logs. A view that the slide names is kept. Empty if the slide's own layout suffices.
     [[nodiscard]] static std::vector<views::ViewKind> SideRunViews(const session::Run& run,
                                                                    const Page& page) {
         constexpr views::ViewKind kRing = views::ViewById("ring");
@@ -1354,7 +1350,7 @@ class SlideShow {
     std::map<std::size_t, Page> pages_{};  // By number.
     // Only one section can draw other states at a time, since that needs an ImGui context.
     std::optional<NumberedSection> moving_section_{};
-    std::optional<PictureComposer> moving_composer_{};  // Until the cluster is as written again.
+    std::optional<PictureComposer> moving_composer_{};  // Kept until the scripted state returns.
 };
 
 // REQUIRES: an `ImguiContextScope` exists.

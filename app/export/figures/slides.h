@@ -39,7 +39,7 @@ struct Slide {
     views::SlideContent content{};
     views::SlideLayout layout{};               // As in the PDF.
     std::vector<std::string> speaker_notes{};  // Paragraphs. The first hold the step's full text.
-    // All that is between the title and the caption, in the size of its box. A text slide has none.
+    // Everything between the title and the caption, sized to its box. A text slide has none.
     Figure figure{};
     // Consecutive slides that show the same cluster have the same number here. Their servers and
     // log entries are at the same positions.

@@ -143,7 +143,7 @@ class CairoCanvas final : public render::Canvas {
         // inlined in one web page would mix them up.
         const bool draw_outlines =
             cairo_surface_get_type(cairo_get_target(cairo_)) == CAIRO_SURFACE_TYPE_SVG;
-        // After one character that Cairo rejects, it would draw nothing more.
+        // Cairo stops drawing altogether after a character that it rejects.
         const std::string printable = render::PrintableText(text);
         faces.EachRun(printable, [&](cairo_font_face_t* face, std::string_view part) {
             cairo_set_font_face(cairo_, face);

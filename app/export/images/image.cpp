@@ -23,7 +23,7 @@ void FlushNothing(png_structp /*png*/) {}
 // libpng reports errors by longjmp to this function, so its locals must not need destructors.
 bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& image,
                png_byte* row, const char* comment_text) {
-    // NOLINTNEXTLINE(cert-err52-cpp): libpng knows no other way.
+    // NOLINTNEXTLINE(cert-err52-cpp): libpng requires setjmp.
     if (setjmp(png_jmpbuf(png)) != 0) return false;
     png_set_write_fn(png, file, AppendBytes, FlushNothing);
     png_set_compression_level(png, 3);

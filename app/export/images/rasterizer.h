@@ -56,7 +56,7 @@ class Rasterizer {
     void FindDamage();
 
     Image image_;
-    int tile_columns_;  // Of tiles.
+    int tile_columns_;
     int tile_rows_;
     std::vector<Vertex> vertices_{};  // Of all draw lists.
     std::vector<Triangle> triangles_{};

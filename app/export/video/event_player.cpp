@@ -26,7 +26,7 @@ Micros ShareOf(Micros value, Micros part, Micros whole) {
                                static_cast<double>(whole));
 }
 
-// Returns the effect of the latest round. Serving generated load counts as mere traffic.
+// Returns the effect of the latest round. Serving generated load counts as `kTraffic`.
 raft::sim::RoundTracker::Effect EffectToShow(session::Document& document) {
     const raft::sim::Cluster& cluster = document.cluster();
     const auto find = [&](raft::sim::EventId id) { return document.Find(id); };
@@ -81,8 +81,7 @@ void EventPlayer::PlanUpToJump(session::Document& document) {
 }
 
 void EventPlayer::AddSpan(const session::Document& document, Effect effect) {
-    // Playing times are tied to the cluster's latency and timeouts, so that all clusters look
-    // alike.
+    // Playing times are relative to latency and timeouts, so that all clusters look alike.
     constexpr Micros kChangeFlight = 900 * kMillisecond;
     constexpr Micros kChangeMin = 300 * kMillisecond;
     constexpr Micros kIdleRoundTrip = 500 * kMillisecond;

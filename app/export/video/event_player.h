@@ -1,4 +1,4 @@
-// Plays the rounds of a document for a video, and halts where there is something to tell.
+// Plays a document round by round for a video, and stops wherever there is a caption to read.
 #pragma once
 
 #include <compare>
@@ -12,9 +12,10 @@
 
 namespace app::exports {
 
-// Unlike Play in the window, it knows the whole run beforehand. A round that changes something is
-// slow enough to follow. Since a viewer cannot skip ahead, the longer a stretch of other rounds is,
-// the faster it passes. The state at a given playing time does not depend on the frame rate.
+// Unlike Play in the window, this class knows the whole run in advance. A round that changes
+// something plays slowly enough to follow. A viewer cannot skip ahead, so the longer a sequence of
+// other rounds is, the faster it plays. The state at a given playing time does not depend on the
+// frame rate.
 class EventPlayer {
   public:
     // Where to end. With neither member, at the end of the script.
@@ -24,7 +25,7 @@ class EventPlayer {
         // line is executed.
         std::optional<raft::sim::Position> position{};
     };
-    // How far a script has come. It increases even if the script goes back in time.
+    // Progress through a script. It increases even if the script goes back in time.
     struct Place {
         std::uint64_t jump_count = 0;  // Including new clusters.
         raft::sim::EventId event = 0;
@@ -36,18 +37,18 @@ class EventPlayer {
         session::SummaryStop told{};
     };
 
-    // Plans the way from the position of `document` to `end`, by playing this copy.
+    // Plans the playback from the position of `document` to `end`, by running this copy.
     EventPlayer(session::Document document, End end);
 
     [[nodiscard]] static Place PlaceOf(const session::Document& document);
-    // The playing time, in which the stops take none.
+    // The playing time, excluding the stops.
     [[nodiscard]] raft::sim::Micros duration() const;
-    // In order. The caller may remove or reword them before it plays.
+    // The stops in order. The caller may remove or reword them before playback.
     [[nodiscard]] std::vector<Stop>& stops() { return stops_; }
 
-    // Plays until the total playing time is `playing_time`, or to the next stop, which it then
-    // returns. It ends early if the script fails or the history is full. REQUIRES: every call
-    // passes the document that was planned for, which nothing else advances.
+    // Plays until the total playing time is `playing_time`, or to the next stop, which is returned.
+    // Ends early if the script fails or the history is full. REQUIRES: every call passes the
+    // document that was planned for, which nothing else advances.
     [[nodiscard]] std::optional<Stop> PlayUntil(session::Document& document,
                                                 raft::sim::Micros playing_time);
 
@@ -65,7 +66,7 @@ class EventPlayer {
 
     // Plays up to the end or through the next jump, and adds the spans and the stops on the way.
     void PlanUpToJump(session::Document& document);
-    // Adds the span from the last one to the present state. `Effect::kNone` stands for a wait.
+    // Adds the span from the last one to the current state. `Effect::kNone` stands for a wait.
     void AddSpan(const session::Document& document, Effect effect);
     // Speeds up each stretch of spans with less than `effect` that plays for longer than `limit`.
     void ShortenStretches(Effect effect, raft::sim::Micros limit);

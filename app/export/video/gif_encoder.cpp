@@ -1,5 +1,4 @@
-// An animated GIF encoder, using giflib: only the changed pixels of a frame, with a global or a
-// local palette.
+// An animated GIF encoder based on giflib. It stores only the changed pixels of each frame.
 
 #include <gif_lib.h>
 #include <algorithm>

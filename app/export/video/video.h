@@ -28,11 +28,11 @@ struct CaptionCue {
 // Returns the cues as a WebVTT file (https://www.w3.org/TR/webvtt1/). Blank cues are left out.
 [[nodiscard]] std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps);
 
-// Writes a video, its last frame as NAME.png and, for MP4 and WebM, its captions as NAME.vtt. The
-// latter two replace only such files of an earlier video.
+// Writes a video, its last frame as NAME.png and, for MP4 and WebM, its captions as NAME.vtt. These
+// two companion files overwrite only those of an earlier export.
 //
-// A slice is one image. Nothing is written before the last slice, so an export that
-// fails or is cancelled changes no file. The output is deterministic.
+// A slice is one image. Nothing is written before the last slice, so an export that fails or is
+// cancelled changes no file. The output is deterministic.
 //
 // A slice restores the current ImGui context, so it may run during a frame of the window.
 class VideoExport : public raft::Job {

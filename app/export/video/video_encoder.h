@@ -17,7 +17,6 @@ namespace app::exports {
 
 using render::views::VideoFormat;
 
-// One image of a video.
 struct VideoFrame {
     const Image& image;
     // Covers every pixel that differs from the previous image, and all of the first image. Edges

@@ -42,8 +42,8 @@ Micros TimeLeftInScript(const session::Run& run) {
     return time_left;
 }
 
-// Seeks to the start of the video, and returns its end. The time is set unless the video ends with
-// the script, which has yet to run. The position is set if it ends exactly at a named event.
+// Seeks to the start of the video, and returns its end. `End::time` is set unless the video ends
+// with the script, which has yet to run. `End::position` is set for an end at a named event.
 EventPlayer::End GoToFirstMoment(session::Run& run, const VideoOptions& video,
                                  const session::ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
@@ -108,7 +108,7 @@ bool PagesLeft(const session::Run& run) {
     return state != PageState::kInactive && state != PageState::kEnded;
 }
 
-// Leaves the current page, or completes the way to the next one.
+// Leaves the current page, or finishes the animation to the next one.
 void TurnPage(session::Workspace& workspace) {
     workspace.Apply(views::PageRequest{});
     workspace.FinishWork();

@@ -26,8 +26,8 @@ using views::VideoOptions;
 
 // The captions are the script's texts if the video is narrated, and otherwise the user's actions
 // and the summary's steps. A text or a step describes one state, so it is shown only with that
-// state, at which the clock stops for as long as it takes to read. If the options fix the pace, the
-// situation is told in between.
+// state, and the clock stops while it is read. If the options fix the pace, the caption describes
+// the current state in between.
 class VideoTimeline {
   public:
     // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
@@ -72,10 +72,10 @@ class VideoTimeline {
     void UpdateExample();
     // Whether the text of `last_stop_` belongs to the clip's current image.
     [[nodiscard]] bool TellsLastStop() const;
-    // Sets the caption of the clip's current image. Returns whether it has yet to be read.
+    // Sets the caption of the clip's current image. Returns whether the caption has changed.
     bool UpdateCaption(views::UiState& ui);
     [[nodiscard]] std::size_t NextOfPages(const views::UiState& ui);
-    // Plays one frame of the way to the next page. Returns false once the session is on a page.
+    // Plays one frame of the animation to the next page. Returns false once on a page.
     [[nodiscard]] bool PlayToPage();
     [[nodiscard]] bool IsPastEnd() const;
     // The number of frames in `playing_time`, rounded up.

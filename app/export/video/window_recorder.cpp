@@ -107,7 +107,7 @@ struct WindowRecorder::ActiveRecording {
     std::mutex mutex{};
     std::condition_variable state_changed{};
     std::deque<CapturedFrame> frame_queue{};
-    std::optional<std::size_t> total_frames{};  // In frames; set when the recording stops.
+    std::optional<std::size_t> total_frames{};  // Set when the recording stops.
     std::optional<Result<Done>> result{};       // Set when the encoder's thread ends.
 
     [[nodiscard]] std::size_t FrameAt(raft::sim::Micros now) const {
@@ -121,7 +121,7 @@ struct WindowRecorder::ActiveRecording {
         state_changed.notify_one();
     }
 
-    // Waits for the next frame. At the end, returns one without pixels whose number is the length.
+    // Waits for the next frame. At the end, returns an empty one whose index is the frame count.
     [[nodiscard]] CapturedFrame NextFrame() {
         std::unique_lock lock(mutex);
         state_changed.wait(lock, [this] { return !frame_queue.empty() || total_frames; });

@@ -33,8 +33,8 @@ class WindowRecorder {
 
     // Starts a video of `window_size` pixels, or of an integer fraction of them if the window is
     // wider than 2,048. It begins with the first frame. Does nothing if the previous one is not
-    // saved yet. If `path` is taken or unwritable at the end, an unused one replaces it. REQUIRES:
-    // `format` is `kGif` or `kMp4`.
+    // saved yet. If `path` is taken or unwritable at the end, an unused path is used.
+    // REQUIRES: `format` is `kGif` or `kMp4`.
     void Start(VideoFormat format, PixelSize window_size, std::string path);
     // Whether `AddFrame` would use a frame at this time.
     [[nodiscard]] bool WantsFrame(raft::sim::Micros now) const;

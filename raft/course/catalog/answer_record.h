@@ -15,11 +15,10 @@ namespace raft::course {
 
 // The student's first attempt at a question or task.
 struct AnswerRecord {
-    // Index of the script line after the question's choices, or the task.
+    // Index of the script line after the question's choices, or after the `task` line.
     std::size_t script_line_index = 0;
-    std::uint64_t subject_message_id =
-        0;                   // The id of the message that a `be` question is about, or 0.
-    LocalizedText prompt{};  // Distinguishes several questions at the same line.
+    std::uint64_t subject_message_id = 0;  // For a `be` question; otherwise 0.
+    LocalizedText prompt{};                // Distinguishes several questions at the same line.
     // The index of the choice. nullopt for a task, and if the program showed the answer. Where
     // several could be selected: the first one that was wrongly selected or missed, if any.
     std::optional<std::size_t> choice_index{};

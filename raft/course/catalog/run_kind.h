@@ -1,4 +1,4 @@
-// `RunKind`: what a run is for, and the properties that follow from that.
+// The kinds of run, such as a lesson or the sandbox, and the properties of each.
 #pragma once
 
 #include <cstdint>

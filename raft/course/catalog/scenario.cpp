@@ -43,7 +43,7 @@ std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     return {main_key.front(), number};
 }
 
-// Parses a header field that is the same in all languages. Returns false if `comment` is none.
+// Parses a header field that is the same in all languages. Returns false for any other comment.
 bool TakeField(std::string_view comment, Scenario& scenario) {
     if (const auto covers = AfterWord("covers:", comment)) {
         const auto codes = SplitWords(*covers);

@@ -52,7 +52,7 @@ struct Scenario {
     bool opens_complete = false;     // "open: complete".
     std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
     bool is_exercise = false;
-    bool is_example = false;         // Its slides are a tool's result, and not a lecture.
+    bool is_example = false;         // Its slides are a tool's output, not a lecture.
     std::string topic_id{};          // The id of a lesson's topic: "election".
     std::string paper_section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
     bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
@@ -84,7 +84,7 @@ constexpr std::string_view kFinalLessonId = "your-raft";
 
 // Parses the header comments. The title defaults to `id`. `text` must outlive the result.
 [[nodiscard]] Scenario ReadScenario(std::string id, std::string_view text);
-// Returns the kind of run that `script`, with the header `scenario`, makes.
+// Returns the kind of run for `script`, whose parsed header is `scenario`.
 [[nodiscard]] RunKind RunKindOf(const Scenario& scenario, const sim::Script& script);
 // Returns a header comment for each language: "# title: ...", "# title-zh: ...".
 [[nodiscard]] std::string HeaderComments(std::string_view field, const LocalizedText& text);

@@ -16,7 +16,7 @@ auto ItemOf(const FirstAttempt& attempt) {
                       attempt.answer.subject_message_id, attempt.answer.prompt.english());
 }
 
-// Of two attempts at one item, the lower one counts. The last fields only break ties.
+// Of two attempts at one item, the one with the lower key is kept. The last fields break ties.
 auto PrecedenceOf(const FirstAttempt& attempt) {
     const AnswerRecord& answer = attempt.answer;
     const bool is_skipped = !answer.is_correct && !answer.choice_index;
@@ -28,7 +28,7 @@ bool IsAtExercise(const FirstAttempt& attempt) {
     return attempt.subject.starts_with(kPracticePrefix);
 }
 
-// Leaves one attempt at each item, in an order that does not depend on the order before.
+// Leaves one attempt at each item, in an order that is independent of the input order.
 void NormalizeAttempts(std::vector<FirstAttempt>& attempts) {
     std::ranges::sort(attempts, [](const FirstAttempt& a, const FirstAttempt& b) {
         return ItemOf(a) != ItemOf(b) ? ItemOf(a) < ItemOf(b) : PrecedenceOf(a) < PrecedenceOf(b);

@@ -1,6 +1,6 @@
 // A student's progress in the course, which all windows and browser tabs share.
 //
-// Each of them changes a copy of its own, and merges the others' copies into it. `Merge` is
+// Each window or tab changes its own copy, and merges the others' copies into it. `Merge` is
 // commutative, associative and idempotent, so the copies converge in any order, and none can undo
 // another's answer. Changes are ordered by a Lamport clock.
 #pragma once
@@ -24,7 +24,7 @@ struct FirstAttempt {
     // The id of a built-in lesson, or of a kind of exercise as in "practice:who-can-win". Empty for
     // any other lesson.
     std::string subject{};
-    // `Fnv1a` of the lesson's script or the generated question. An answer fits only that text.
+    // `Fnv1a` of the lesson's script or the generated question. The answer applies only to it.
     std::uint64_t text_hash = 0;
     AnswerRecord answer{};
     std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
@@ -62,7 +62,7 @@ struct StudentProgress {
     struct Exam {
         std::uint64_t time = 0;  // 0 if none was begun.
         std::uint64_t seed = 0;
-        // By the hash of the question, which another release may not generate from `seed`.
+        // Keyed by the question's hash, since another release may generate others from `seed`.
         std::map<std::uint64_t, Selection> selections{};
         std::optional<std::size_t> score{};         // Set once it is submitted.
         std::vector<std::string> lesson_numbers{};  // As in `MakeMockExam`.
@@ -71,17 +71,17 @@ struct StudentProgress {
     // Oldest first. Beyond `kAttemptsMax`, the oldest exercises are dropped before any lesson.
     std::vector<FirstAttempt> attempts{};
     std::set<std::string> completed_ids{};  // Of finished lessons and opened scenarios.
-    // By the `FirstAttempt::text_hash` of the lesson. Beyond `kPlacesMax`, the oldest are dropped.
+    // Keyed by `FirstAttempt::text_hash`. Beyond `kPlacesMax`, the oldest are dropped.
     std::map<std::uint64_t, Place> places{};
     Exam exam{};
     std::uint64_t clock = 0;  // At least every `time` above.
 
     // Returns the time of a new change. Call it for every change, so that it gets saved.
     std::uint64_t Tick() { return ++clock; }
-    // Keeps an earlier attempt at the same item, unless that only skipped it.
+    // Adds an attempt. An earlier attempt at the same item takes precedence, unless it was a skip.
     void Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer,
                 std::string taught_in_lesson = {});
-    // Keeps a later place in the same lesson.
+    // Stores `place`, unless the lesson already has a more recent one.
     void MergePlace(std::uint64_t text_hash, const Place& place);
     void Merge(const StudentProgress& other);
     // Returns the latest place that has a `lesson_id`, where the course continues.

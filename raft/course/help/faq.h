@@ -17,9 +17,9 @@ struct FaqEntry {
     std::string keywords{};  // Other wordings, separated by commas. Only the search uses them.
     // The id of the built-in lesson or scenario that shows the answer; empty if none does.
     std::string scenario_id{};
-    // How the English caption of its page with the answer begins; empty if the whole run is that.
+    // The start of the English caption of the page with the answer; empty for the whole run.
     std::string caption_start{};
-    std::string source_url{};  // Where the question was asked in public, in other words, or empty.
+    std::string source_url{};  // A public post that asks a similar question, or empty.
 };
 
 struct FaqSection {

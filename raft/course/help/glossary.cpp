@@ -30,7 +30,7 @@ std::vector<GlossaryEntry> ReadGlossary() {
 
 struct GlossarySpelling {
     std::string lowercase{};
-    const GlossaryEntry* entry = nullptr;  // Null for an exception.
+    const GlossaryEntry* entry = nullptr;  // Null for an excluded phrase.
 };
 
 // The spellings by their first byte, longest first. Texts are searched in every frame.

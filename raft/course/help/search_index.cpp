@@ -82,7 +82,7 @@ constexpr std::uint64_t kStopWordTerm = 0;
 constexpr std::uint64_t kQuestionWordTerm = 1;  // Also a stop word.
 
 // Splits `text` into words in lower case, Chinese characters and `kPunctuationToken`. An identifier
-// is split too, unless `phrases` has it. With null `phrases`, none is.
+// is split too, unless `phrases` lists it or is null.
 std::vector<std::string> Tokenize(std::string_view text, const PhraseTable* phrases) {
     const auto is_word_char = [](char c) {
         return IsAsciiLower(c) || IsAsciiUpper(c) || IsDigit(c) || c == '_';
@@ -127,7 +127,7 @@ struct SearchWords {
     std::vector<std::string> english_words{};  // Those of the synonyms, as written.
     // The terms of "synonyms", which name Raft's concepts, unlike those of "general_words".
     std::set<std::uint64_t> technical_terms{};
-    // Each two terms that share a line of "related_words", in both orders.
+    // All pairs of terms that share a line of "related_words", in both orders.
     std::set<std::pair<std::uint64_t, std::uint64_t>> related_terms{};
 };
 
@@ -293,8 +293,8 @@ constexpr float kLengthNormalization = 0.4F;  // b
 
 // The weight of a query's term, by `TermRole`.
 constexpr std::array kRoleWeights{1.0F, 0.6F, 0.3F, 0.1F};
-constexpr float kCompoundWeight = 0.5F;  // Its parts add to it.
-// In texts that are all about Raft, its own words are frequent, and incidental ones are rare. Plain
+constexpr float kCompoundWeight = 0.5F;  // Reduced, because its words also score.
+// All documents are about Raft, so Raft's terms are frequent, and incidental ones are rare. Plain
 // BM25 would therefore rank a question by its incidental words.
 constexpr float kGeneralWordWeight = 0.65F;
 
@@ -434,7 +434,7 @@ std::vector<std::string> SearchIndex::Completions(const std::string& prefix) con
 }
 
 std::string SearchIndex::Corrected(const std::string& word) const {
-    // A shorter word is too often another word, and not an error.
+    // Minimum lengths for a correction. A short word is often a different word, not a typo.
     constexpr std::size_t kLengthForOneEdit = 4;
     constexpr std::size_t kLengthForTwoEdits = 9;
     if (word.size() < kLengthForOneEdit || !IsAsciiLower(word.front()) || Knows(word)) return word;

@@ -39,9 +39,9 @@ class SearchIndex {
     SearchIndex() = default;
     explicit SearchIndex(std::span<const SearchDocument> documents);
 
-    // Returns the documents that contain a term of `query` or a related one, in order. The last
-    // word may be unfinished, and a word that occurs nowhere is read as a typing error. A query of
-    // stop words alone finds the titles that contain all of them. `query` may be any bytes.
+    // Returns the documents that contain a term of `query` or a related one, in document order. The
+    // last word may be unfinished, and a word that occurs nowhere is read as a typing error. A
+    // query of stop words alone finds the titles that contain all of them. Accepts any bytes.
     [[nodiscard]] std::vector<SearchHit> Find(std::string_view query) const;
 
   private:

@@ -77,7 +77,7 @@ SuggestedSteps RepairSteps(const sim::Cluster& cluster) {
                                        sim::Restart{server.id()}),
                          HasWorkingLeader});
     }
-    // If no single repair is enough, any restart is a beginning.
+    // If no single repair is enough, suggest any restart as a first step.
     for (const sim::Server& server : cluster.servers()) {
         if (server.up()) continue;
         const NodeId id = server.id();
@@ -140,7 +140,7 @@ SuggestedStep PartitionStep(const Node& leader) {
             }};
 }
 
-// The steps that lead out of a partition, by way of an overwritten entry if there are two leaders.
+// The steps that end a partition. With two leaders, they first cause an overwritten entry.
 // REQUIRES: `HasWorkingLeader(cluster)`.
 SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck_entry) {
     const Node& leader = cluster.server(*cluster.leader()).node();

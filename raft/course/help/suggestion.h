@@ -17,9 +17,9 @@ struct Suggestion {
     sim::Command command{};
 };
 
-// Returns a step towards something that `milestones`, those of `cluster` so far, do not include.
-// The step has had its intended effect on a copy of the cluster.
-// Returns nullopt while an election or a request is under way, and if nothing is left that works.
+// Returns a step towards a result that is not yet among the run's `milestones`. The step has been
+// verified on a copy of `cluster`. Returns nullopt while an election or a request is under way, or
+// if no remaining step works.
 [[nodiscard]] std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
                                                 std::span<const explain::Fact> milestones);
 

@@ -11,8 +11,7 @@ namespace raft::course {
 
 namespace {
 
-// Returns the command of a `kAnswered` predicate as the picture shows it, if a client has requested
-// it.
+// Returns a `kAnswered` predicate's command as the picture shows it, if a client has sent it.
 std::string ShownCommand(const sim::Predicate& predicate, const sim::Cluster& cluster) {
     for (const sim::Request& request : cluster.requests()) {
         const auto* const command = std::get_if<LogCommand>(request.payload.get());
@@ -165,8 +164,7 @@ MsgId UnmetPredicateText(const sim::Predicate& predicate, const sim::Cluster& cl
     return {};
 }
 
-// Returns what `why not` must explain if `predicate` does not hold, or nullopt if it has no such
-// goal.
+// Returns the `why not` goal that corresponds to `predicate`, or nullopt if there is none.
 std::optional<sim::Goal> GoalBehind(const sim::Predicate& predicate, const sim::Cluster& cluster) {
     using enum sim::Predicate::Kind;
     using Kind = sim::Goal::Kind;
@@ -187,8 +185,7 @@ std::optional<sim::Goal> GoalBehind(const sim::Predicate& predicate, const sim::
     return needs_leader ? std::optional(sim::Goal{}) : std::nullopt;
 }
 
-// Returns the server that rejected the latest request, if that is a write and the server a
-// follower.
+// Returns the follower that rejected the latest request, if that request is a write.
 std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
     if (cluster.requests().empty()) return std::nullopt;
     const sim::Request& last = cluster.requests().back();
@@ -216,13 +213,13 @@ LocalizedText WithObstacles(LocalizedText text, const sim::Predicate& predicate,
             const bool is_known =
                 obstacle.kind == kTime || obstacle.kind == kHeld || obstacle.kind == kSetting ||
                 std::ranges::count(obstacles, obstacle.text, &explain::Obstacle::text) > 0;
-            // How fast a crashed server would answer is beside the point.
+            // The latency to a crashed server is irrelevant.
             const bool is_moot = obstacle.kind == kSlow && cluster.Has(obstacle.other_server) &&
                                  !cluster.server(obstacle.other_server).up();
             if (!is_known && !is_moot) obstacles.push_back(obstacle);
         }
     }
-    // A crashed server is evident in the picture.
+    // List crashed servers last, because the picture already shows them.
     std::stable_partition(obstacles.begin(), obstacles.end(),
                           [](const explain::Obstacle& obstacle) { return obstacle.kind != kDown; });
     for (std::size_t i = 0; i < std::min(obstacles.size(), kObstaclesMax); ++i)

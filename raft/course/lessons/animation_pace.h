@@ -1,4 +1,4 @@
-// How fast the run is played on the way from one page to the next.
+// The playback speed of the animation from one page to the next.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@ namespace raft::course {
 // Animations are slow while messages are in flight, and faster otherwise.
 inline constexpr Micros kSlowdownWithMessages = 50;  // Real microseconds per simulated one.
 inline constexpr Micros kSlowdownWhenIdle = 12;
-inline constexpr Micros kAnimationMax = 3 * kSecond;  // Maximum duration of an animation.
+inline constexpr Micros kAnimationMax = 3 * kSecond;
 
 // A piecewise linear map from real time to simulated time.
 struct Pace {
@@ -27,7 +27,7 @@ struct Pace {
     std::vector<Point> points{};  // The first has a `real_time` of 0.
 };
 
-// Builds a `Pace` from the events that follow the present of a history.
+// Builds a `Pace` from the events after a history's current position.
 class PaceRecorder {
   public:
     // No real time is spent on motion that is not among `moving_parts`; nullopt stands for all.
@@ -41,7 +41,7 @@ class PaceRecorder {
   private:
     [[nodiscard]] bool Moves(sim::ScreenPart part) const;
     [[nodiscard]] bool ChangesLogs(const sim::Event& event) const;
-    // Holds the previous change, if there is one, and then shows the one at `at`.
+    // Pauses briefly on the previous change, if there is one, and then jumps to the time `at`.
     void CutTo(Micros at);
     void AdvanceTo(Micros at);
 

@@ -18,8 +18,8 @@ namespace raft::course {
 [[nodiscard]] LocalizedText DescribeChoice(const sim::Choice& choice);
 // Returns the right answer in words: "Yes", "entry 3 of S2", or "S1; S4" if several are right.
 [[nodiscard]] LocalizedText DescribeRightChoices(std::span<const sim::Choice> choices);
-// Names what an answer lacks of the right choices, or of their objects. Empty if it has all of
-// them, or none. `is_chosen` is indexed like `choices`.
+// Names the right choices or objects that an answer has missed. Empty if it has missed none or all
+// of them. `is_chosen` is indexed like `choices`.
 [[nodiscard]] LocalizedText DescribeMissedPart(std::span<const sim::Choice> choices,
                                                const std::vector<bool>& is_chosen,
                                                std::span<const Target> clicked_targets);

@@ -1,4 +1,4 @@
-// Compares consecutive pictures of a script, and words the result.
+// Compares consecutive pictures of a script, and labels the change.
 
 #include "raft/course/lessons/example.h"
 

@@ -1,5 +1,5 @@
-// Tells the examples of a script apart. Lessons, slides and videos mark a picture that does not
-// continue the one before it, because it would read as a change that Raft has made.
+// Numbers the examples (the clusters) of a script. Lessons, slides and videos mark a picture that
+// does not continue the previous one, because readers would attribute the difference to Raft.
 #pragma once
 
 #include <cstddef>
@@ -20,7 +20,7 @@ struct Example {
     Change change = Change::kNone;
     std::uint64_t cluster_id = 0;  // Any value that differs from one cluster to the next.
     sim::HistoryCursor cursor{};
-    // It is a new cluster on a slide whose own title and picture already tell it from the last one.
+    // The cluster is new, and the slide's title and picture already make that obvious.
     bool is_evidently_new = false;
 
     // Returns the example of the next picture, which shows `next_cursor` of `history`.

@@ -62,7 +62,7 @@ void LessonRunner::CountGeneratedPages() {
     LessonRunner copy = *this;
     sim::History history;
     sim::ScriptRunner runner(script_);
-    // A script that takes long to simulate must not delay its first page. Its count grows later.
+    // A slow script must not delay its first page. Its page count then grows later.
     while (copy.active() && !copy.ended() && !copy.is_looking_ahead())
         copy.Continue({history, runner});
     page_count_ = copy.page_count_;
@@ -496,7 +496,7 @@ void LessonRunner::Continue(Run run) {
             if (std::exchange(page.voting_closed, true)) ShowAnswer(run);
             return;
         } else if (page.kind == Page::Kind::kTask &&
-                   // Rewinding has left the student's solution, and no later page keeps it.
+                   // The student's solution was rewound, and no later page depends on it.
                    (!page.is_finished || (page_index_ + 1 == pages_.size() &&
                                           run.history.position() == page.cursor.position))) {
             RecordAttempt(std::nullopt, false);
@@ -784,7 +784,7 @@ bool LessonRunner::AnswerByClick(Run run, const Target& target) {
     if (page.kind != Page::Kind::kQuestion || !AnsweredByClick(page)) return false;
     // A finished question can be answered again after Back, like one with buttons.
     if (page.is_finished && Is<Feedback>()) return false;
-    // An entry can stand for its server. Any other object of the wrong kind is no answer at all.
+    // A click on an entry can select its server. Any other object of the wrong kind is ignored.
     const std::vector<TargetKind> kinds = TargetKindsOf(page.choices);
     if (std::ranges::count(kinds, target.kind) == 0) {
         return target.kind != TargetKind::kEntry ||
@@ -823,14 +823,13 @@ std::optional<sim::Script> LessonRunner::TakeScene() {
 
 namespace {
 
-// Adds what the page that ends before `line` shows, and what it leaves room for.
+// Adds the screen parts that the page ending before `line` shows, and those it leaves room for.
 void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
     narration.visible_parts = PartsAt(script, line);
     narration.example_parts = ExampleParts(script, line);
 }
 
-// Removes the parts that belong to the script, and adds those that the student acts on or waits
-// for.
+// Removes the screen parts that need the script, and adds those needed to run the cluster.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
     std::erase(parts, sim::ScreenPart::kBranches);
     std::erase(parts, sim::ScreenPart::kWaiting);
@@ -866,7 +865,7 @@ void LessonRunner::NumberExamples(const sim::History& history, std::size_t first
     using View = sim::SlideTitle::View;
     Example example =
         first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
-    // A task has gone on beyond its page.
+    // During a task, the run has advanced beyond the page's cursor.
     if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
     for (Page& page : std::span(pages_).subspan(first)) {
         const Narration::Slide slide =
@@ -1058,12 +1057,12 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
     if (narration.slide.title.empty()) return;
     // The captions name terms and commits, whatever the slide has left out.
     parts->insert(parts->end(), {sim::ScreenPart::kTerms, sim::ScreenPart::kCommit});
-    // A slide's annotations told of its votes, and they no longer apply.
+    // Show the votes, because the slide's annotations about them no longer apply.
     if (std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
         parts->push_back(sim::ScreenPart::kVotes);
 }
 
-// Returns whether a chosen answer is not right, and has a reply or a scene that says so.
+// Returns whether a chosen answer is not right, and has feedback or a scene that says so.
 static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
                              const std::vector<bool>& is_chosen) {
     for (std::size_t i = 0; i < is_chosen.size(); ++i) {
@@ -1116,7 +1115,7 @@ Narration LessonRunner::CurrentNarration() const {
         page.verdict == Narration::Verdict::kNone) {
         const Page& question_page = pages_[page_index_ - 1];
         narration.judged_answer = JudgedAt(question_page);
-        // A reply or a scene has marked it wrong. Repeating that would seem to refer to this text.
+        // Feedback or a scene gave the verdict. Here it would seem to refer to this text.
         if (HasRefutedChoice(question_page.choices, question_page.chosen_index))
             narration.judged_answer.verdict = Narration::Verdict::kShown;
         if (page.kind != Page::Kind::kText || page.requested_action)
@@ -1323,7 +1322,7 @@ void LessonRunner::AfterAct(Run run) {
                to.kind != Page::Kind::kEnd && from.cursor.position < to.cursor.position &&
                GoesThrough(run.history, on_branch, to.cursor);
     };
-    // Undo, Redo and seeks pass pages. The one to show is the last that the cursor has reached.
+    // Undo, Redo and seeks can cross pages. Show the last page that the cursor has reached.
     const auto is_reached = [&](std::size_t index) {
         return pages_[index].cursor.position <= run.history.position();
     };
@@ -1333,7 +1332,7 @@ void LessonRunner::AfterAct(Run run) {
         reached -= 1;
     while (leads_on(reached) && is_reached(reached + 1)) reached += 1;
     if (std::exchange(page_index_, reached) != reached) Arrive(run);
-    // The runner does not repeat lines that the branch still has, so their pages must stay.
+    // The script runner does not repeat lines that the branch still has, so keep their pages.
     if (!leads_on(page_index_)) pages_.resize(page_index_ + 1);
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
@@ -1512,7 +1511,7 @@ void LessonRunner::KeepTaskAttempt(const sim::History& history) {
     const auto is_start_of = [&](const std::vector<std::string>& commands) {
         return std::ranges::mismatch(attempt.commands, commands).in1 == attempt.commands.end();
     };
-    // A seek to a later page replays the recorded solution, which is no new attempt.
+    // A seek to a later page replays the recorded solution, which is not a new attempt.
     if (is_start_of(SavedSolution())) return;
     const auto kept = std::ranges::find(task_attempts_, attempt.script_line_index,
                                         &TaskAttempt::script_line_index);

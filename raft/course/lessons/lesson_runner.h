@@ -1,10 +1,9 @@
-// Plays a lesson script interactively, stopping at each text, action, question and task (a
-// "page").
+// Plays a lesson script, stopping at each text, action, question and task (a "page").
 //
-// To reach the next page, the lesson runner first simulates ahead to it, then rewinds and replays
-// that stretch as an animation of bounded length. Each page is thus tied to a position in the
-// history. Actions that the student takes during a task replace the author's solution. On other
-// pages they belong to a side run, which cannot affect any page.
+// To reach the next page, the runner first simulates ahead to it, then rewinds and replays that
+// stretch as an animation of bounded length. Each page is thus tied to a position in the history.
+// The student's actions during a task replace the author's solution. On other pages they start a
+// side run: a copy of the run that the student controls, and that cannot affect any page.
 #pragma once
 
 #include <cstddef>
@@ -34,7 +33,7 @@ namespace raft::course {
 // after a rewind.
 struct TaskAttempt {
     std::size_t script_line_index = 0;    // As in `AnswerRecord`.
-    std::size_t action_count = 0;         // Among `commands`. The others let time pass.
+    std::size_t action_count = 0;         // Actions in `commands`; the rest advance time.
     std::vector<std::string> commands{};  // From the start of the task.
 };
 
@@ -44,28 +43,26 @@ class LessonRunner {
     // Animation speed while messages are in flight, in simulated microseconds per real millisecond.
     static constexpr std::int64_t kAnimationMicrosPerRealMs = 20;
 
-    // Creates an inactive lesson runner.
+    // Creates an inactive runner.
     LessonRunner() = default;
     explicit LessonRunner(sim::Script script);
 
-    // Returns whether the script has pages and this is no side run. Otherwise the user controls
-    // time.
+    // Returns whether there are pages and this is not a side run. If not, the user controls time.
     [[nodiscard]] bool active() const { return page_count_ > 0 && !Is<LeftPage>(); }
-    // Returns the position at which the side run left its page; nullopt if this is no side run.
+    // Returns the position at which the side run left its page; nullopt outside a side run.
     [[nodiscard]] std::optional<sim::Position> side_run_start() const {
         return Is<LeftPage>() ? std::optional(As<LeftPage>()->start) : std::nullopt;
     }
     // Returns whether the page shows a cluster that a side run could copy.
     [[nodiscard]] bool HasClusterForSideRun() const;
-    // Returns whether it does, and neither a question nor a task is open.
+    // Returns whether `HasClusterForSideRun` holds, and neither a question nor a task is open.
     [[nodiscard]] bool AllowsSideRun() const;
     // Returns whether the page asks for an action, and `command` is that action.
     [[nodiscard]] bool IsRequestedAction(const sim::Command& command,
                                          const sim::Cluster& cluster) const;
     // Returns what to display now.
     [[nodiscard]] Narration CurrentNarration() const;
-    // Returns the script line (from 1) at which the page in the picture ends, or 0 if there is
-    // none.
+    // Returns the script line (from 1) at which the displayed page ends, or 0 if there is none.
     [[nodiscard]] std::size_t page_end_line() const {
         return pages_.empty() ? 0 : pages_[DisplayedPageIndex()].end_line;
     }
@@ -102,14 +99,14 @@ class LessonRunner {
         sim::BranchId branch = 0;
         sim::Position from{};
         sim::Position to{};
-        // The page asks a question, which an account of the way could answer.
+        // The page asks a question, which a description of these events could give away.
         bool ends_at_question = false;
 
         bool operator==(const Way&) const = default;
     };
-    // Returns the way to the current page, or to the one that is being approached. For a completed
-    // task, that is the student's solution. Returns nullopt if the page does not show the run, if
-    // it is reached by a jump, or if `history` has moved on from it.
+    // Returns the `Way` to the current page, or to the target of the running animation. For a
+    // completed task, that is the student's solution. Returns nullopt if the page does not show the
+    // run or is reached by a jump, or if `history` is no longer at the page.
     [[nodiscard]] std::optional<Way> WayToPage(const sim::History& history) const;
 
     // The caller's history and script runner, on which the methods below operate.
@@ -118,16 +115,16 @@ class LessonRunner {
         sim::ScriptRunner& runner;
     };
 
-    // Takes over a run that has come this far without this lesson runner. The pages are those whose
-    // texts the current branch has recorded; without any, it becomes inactive. REQUIRES: it has no
-    // page yet, the script has no `act` or `be`, and the runner has the same line indexes.
+    // Attaches to a run that is already under way. The pages are those whose texts the current
+    // branch has recorded; if there are none, this object becomes inactive. REQUIRES: no page
+    // exists yet, the script has no `act` or `be`, and `run.runner` has the same line indexes.
     void Resume(Run run);
     // Advances animations and running tasks by `elapsed` microseconds of wall-clock time.
     void Advance(Run run, Micros elapsed);
     // Continues to the next page, or finishes the running animation. At an open question, submits
     // the selection if there is one; otherwise the first call closes voting and the second reveals
     // the answer. On a slide, the first call marks the answer, and the second moves on. At an
-    // unfinished task or a step to choose, continues with the author's own.
+    // unfinished task or a choice of the next step, continues with the author's solution.
     void Continue(Run run);
     // Returns to the previous page. If an animation, a reply, or a marked answer is pending, undoes
     // that instead.
@@ -150,11 +147,11 @@ class LessonRunner {
     void ShowWrongAnswer(Run run);
     // Restarts the current task.
     void TryAgain(Run run);
-    // Stops the look-ahead, the author's solution and a running task, before a side run copies
-    // this lesson runner and its run. Returns false if there is no page, or this is a side run.
+    // Stops the look-ahead, the author's solution and a running task, before this object and its
+    // run are copied for a side run. Returns false if there is no page, or this is a side run.
     bool StopForSideRun(Run run);
-    // Call on that copy. Drops the script, and lets the user run the cluster from its present
-    // state, with all timers running. With `starts_branch`, their run is a new branch.
+    // Call on the side run's copy. Drops the script, and lets the user run the cluster from its
+    // current state, with all timers running. With `starts_branch`, this begins a new branch.
     void LeavePage(Run run, bool starts_branch);
     // Attaches the current page to the history's current position and discards the later pages.
     void AnchorToCurrentState(Run run);
@@ -170,10 +167,10 @@ class LessonRunner {
     // Simulates one event during a task.
     void Step(Run run);
 
-    // Marks the current page as a jump back in time, after a scene has shown what came next.
+    // Marks the current page as a jump back in time, after a scene has shown later events.
     void MarkReturn() { has_returned_ = true; }
-    // Call when the scene of an answer has been read to its end. Goes on to the page that explains
-    // the answer, unless this page has more to say.
+    // Call when the scene of an answer has been read to its end. Continues to the page that
+    // explains the answer, unless this page has feedback of its own.
     void ContinueAfterScene(Run run);
     // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
@@ -181,7 +178,7 @@ class LessonRunner {
     [[nodiscard]] std::optional<sim::Script> TakeScene();
     // Returns the verdict on the last answer to the current question.
     [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
-    // Returns what the scene of the current question responds to, without the right answer.
+    // Returns the answer that triggered the current scene, without revealing the right answer.
     [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
     // Where the previous page ended, if the page on screen continues its run; otherwise null.
     [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
@@ -189,16 +186,15 @@ class LessonRunner {
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
     // Replaces the records by those of an earlier visit.
     void SetAnswers(std::vector<AnswerRecord> answers) { answers_ = std::move(answers); }
-    // Returns the rules of the student's own Raft, with the rules broken that their answers break.
+    // Returns the bugs that the student's answers have selected, in a lesson on choosing rules.
     // Returns nullopt if no question so far chooses a rule.
     [[nodiscard]] std::optional<BugSet> ChosenBugs() const;
     // Returns the commands with which the student completed the current task earlier, if recorded.
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current task, which may have solved it.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
-    // Call after each action of the user, before `AfterAct`. In an open task, it keeps the
-    // attempt, unless the commands so far only repeat the beginning of the kept attempt
-    // or of the `SavedSolution`.
+    // Call after each action of the user, before `AfterAct`. In an open task, saves the attempt,
+    // unless its commands are a prefix of the saved attempt or of `SavedSolution`.
     void KeepTaskAttempt(const sim::History& history);
     // Returns the latest attempt at the open task if `history` lacks some of its actions, as after
     // Back, Undo, Reset or the author's solution. Otherwise returns null.
@@ -215,7 +211,7 @@ class LessonRunner {
 
         std::size_t cluster_index = 0;     // Index into `clusters_`.
         bool skips_animation = false;      // Reached from the previous page without animation.
-        std::optional<Pace> slide_pace{};  // For a slide: the pace of the way to it.
+        std::optional<Pace> slide_pace{};  // For a slide: the pace of its animation.
         sim::HistoryCursor cursor{};
         bool shows_cluster = true;  // False for a slide with only text or a schematic diagram.
         Example example{};          // Of the last page up to this one that shows a cluster.
@@ -237,14 +233,14 @@ class LessonRunner {
         sim::Condition goal{};
         // Where the student has reached the goal. `cursor` remains the start of the task.
         std::optional<sim::HistoryCursor> solved_cursor{};
-        bool was_solved = false;  // Unlike `solved_cursor`, it outlasts another try.
+        bool was_solved = false;  // Unlike `solved_cursor`, not reset by a retry.
         std::vector<std::string> forbidden_words{};  // As in `sim::Task`.
         // The time after which the task can no longer be completed.
         std::optional<Micros> deadline{};
         std::vector<bool> tried_choices{};  // Indexed by choice.
-        bool voting_closed = false;         // Class voting is closed.
-        bool is_finished = false;           // The question or task is finished.
-        bool is_answer_marked = false;      // On a slide, the right choices have been revealed.
+        bool voting_closed = false;
+        bool is_finished = false;       // The question or task is finished.
+        bool is_answer_marked = false;  // On a slide, the right choices have been revealed.
         bool solution_was_shown = false;
         Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
         bool is_multi_select = false;
@@ -261,7 +257,7 @@ class LessonRunner {
         LocalizedText explanation{};
     };
 
-    // ---- The states. Each has the data that has a meaning only there. ----
+    // ---- The states, each with its own data ----
 
     // The page waits for Continue or for an answer.
     struct Waiting {};
@@ -270,7 +266,7 @@ class LessonRunner {
     struct LookAheadState;
     using LookingAhead = std::shared_ptr<LookAheadState>;
 
-    // The way to the page with index `target_page` is being played.
+    // The animation to the page with index `target_page` is playing.
     struct Animation {
         Pace pace{};
         Micros elapsed = 0;  // Real time.
@@ -305,7 +301,7 @@ class LessonRunner {
         Micros elapsed = 0;              // Real time spent on the first of them.
     };
 
-    // This is the lesson runner of a side run. It only says which parts of the picture to show.
+    // This object belongs to a side run, and only determines which parts of the picture to show.
     struct LeftPage {
         sim::Position start{};       // After the release of the timers.
         std::size_t page_index = 0;  // The `ShownPageIndex` when the side run began.
@@ -333,12 +329,12 @@ class LessonRunner {
     // Returns the index of the page whose cluster is displayed: at the end, that of the main page
     // (`sim::Say::is_main_page`), if there is one.
     [[nodiscard]] std::size_t DisplayedPageIndex() const;
-    // The same, but on the way to a page, the index of that page.
+    // Like `DisplayedPageIndex`, but during an animation returns the index of its target page.
     [[nodiscard]] std::size_t ShownPageIndex() const;
     [[nodiscard]] Narration::Result ResultSoFar() const;
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
-    // Sets the examples of the new pages from index `first` on. The student has last seen `seen`.
+    // Sets the examples of the new pages from index `first` on. `seen` was displayed last.
     void NumberExamples(const sim::History& history, std::size_t first,
                         const sim::HistoryCursor& seen);
     [[nodiscard]] Example CurrentExample() const;
@@ -353,7 +349,7 @@ class LessonRunner {
     void JumpTo(Run run, std::size_t page);
     // Skips to the end of the animation.
     void Finish(Run run);
-    void Arrive(Run run);  // Resets what belongs to one visit of the page, and calls `Wait`.
+    void Arrive(Run run);  // Resets the per-visit state of the page, and calls `Wait`.
     // Enters the state in which the current page waits for the student.
     void Wait(const sim::History& history);
     // Restores the cluster and the history position of `page`.
@@ -428,10 +424,10 @@ class LessonRunner {
     std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
     std::size_t cluster_index_ = 0;
     bool cluster_changed_ = false;
-    bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
-    bool returns_on_arrival_ = false;  // The same will be true of the next page that is reached.
+    bool has_returned_ = false;        // The page was restored after a scene or a task attempt.
+    bool returns_on_arrival_ = false;  // The value of `has_returned_` for the next page.
     std::vector<Page> pages_{};
-    std::size_t page_index_ = 0;  // Index of the current page.
+    std::size_t page_index_ = 0;
     // Real time of a task that is left over after rounding to simulated microseconds.
     Micros real_time_remainder_ = 0;
     std::uint32_t truncation_count_ = 0;  // The branch's `overwrite_count` at the last `BeforeAct`.

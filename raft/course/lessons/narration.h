@@ -68,7 +68,7 @@ struct Narration {
         // Several choices could be chosen, so a right one can be missed.
         bool is_multi_select = false;
         LocalizedText question{};  // Empty if there is no verdict.
-        // The right choices or objects that an answer with several of them lacks; may be empty.
+        // The right choices or objects that a multiple selection has missed; may be empty.
         LocalizedText missed_part{};
         bool allows_retry = false;  // The question is still open.
     };
@@ -122,7 +122,7 @@ struct Narration {
     std::optional<RequestedAction> requested_action{};  // Only in state `kWaiting`.
     // Any other action on the cluster begins a side run; see `LessonRunner::LeavePage`.
     bool allows_side_run = false;
-    bool side_run_awaits_answer = false;  // Only the open question prevents one.
+    bool side_run_awaits_answer = false;  // Only the open question prevents a side run.
     LocalizedText text{};
     std::vector<sim::ScreenPart> subjects{};  // The parts of the picture that the page refers to.
     LocalizedText prompt{};                   // The question, or the task.
@@ -132,19 +132,18 @@ struct Narration {
     // An answer toggles one of `choices`; continuing submits the selection.
     bool is_multi_select = false;
     std::vector<Target> selected_targets{};  // The objects selected so far, or just judged.
-    // While feedback is displayed: those of `selected_targets` that the right answer lacks.
+    // While feedback is displayed: those of `selected_targets` that are not in the right answer.
     std::vector<Target> wrong_targets{};
     // If objects are clicked to answer: the kinds that count. Empty if every kind does.
     std::vector<TargetKind> answer_target_kinds{};
-    std::optional<NodeId>
-        answer_log_server{};     // Set if only this server's entries are in question.
-    bool voting_closed = false;  // Class voting is closed; continuing reveals the answer.
-    bool is_invitation = false;  // See `sim::Say`.
-    bool offers_answer = false;  // The question has been missed, and is still open.
-    bool asks_for_step = false;  // See `sim::Question::is_step`. Continuing skips the choice.
-    bool answer_chooses_rule =
-        false;                 // The answer is not judged but becomes a rule of the student's Raft.
-    LocalizedText feedback{};  // Feedback on the answer.
+    // Set if the question is only about this server's entries.
+    std::optional<NodeId> answer_log_server{};
+    bool voting_closed = false;        // Class voting is closed; continuing reveals the answer.
+    bool is_invitation = false;        // See `sim::Say`.
+    bool offers_answer = false;        // The question is still open after a wrong answer.
+    bool asks_for_step = false;        // See `sim::Question::is_step`. Continuing skips the choice.
+    bool answer_chooses_rule = false;  // The ungraded answer chooses a rule.
+    LocalizedText feedback{};
     // In a "be the server" question: the student's server, and the arriving message.
     std::optional<NodeId> played_server{};
     sim::MessageId message_id = 0;
@@ -154,16 +153,16 @@ struct Narration {
     std::vector<sim::Command> solution{};
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<sim::ScreenPart>> visible_parts{};
-    // The parts that any page of this example shows with the cluster. The others leave room.
+    // The parts that any page of this example shows with the ring. All pages leave room for them.
     std::vector<sim::ScreenPart> example_parts{};
-    sim::ScreenTargets highlighted_targets{};   // The objects to highlight.
+    sim::ScreenTargets highlighted_targets{};
     std::optional<sim::Command> lesson_link{};  // The LessonLink below the text.
     std::optional<sim::Goal> why_not_goal{};    // The "why not" goal explained beside the text.
     std::size_t page = 0;                       // The current page number, from 1.
     std::size_t page_count = 0;
     // The simulated time of the previous page, if this one continues its run.
     std::optional<Micros> previous_page_time{};
-    // In a side run from a slide: requests created before this time only prepared its picture.
+    // In a side run from a slide: requests created earlier only set up the slide, and are hidden.
     Micros first_shown_request_time = 0;
     bool can_go_back = false;
     // The simulation has been run ahead to the next page, so the student has not yet seen the
@@ -191,7 +190,7 @@ struct Narration {
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
     std::optional<BugSet> chosen_bugs{};
 
-    // Whether there is a page to show, or the way back from a side run.
+    // Whether there is a page to show, or a control for returning from a side run.
     [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_side_run; }
     // The message for an action on the cluster that the page does not accept.
     [[nodiscard]] MsgId WhyNoSideRun() const {

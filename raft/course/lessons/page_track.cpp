@@ -13,7 +13,7 @@ namespace raft::course {
 PageTrack::PageTrack(sim::History& history, const sim::Position& from,
                      const sim::HistoryCursor& to) {
     constexpr std::uint64_t kStepsMax = 20'000;
-    // The main events share this much length, as a multiple of the length that time takes.
+    // The total length given to main events, relative to the length given to elapsed time.
     constexpr float kMainEventShare = 0.6F;
     if (to.position.step_count - from.step_count > kStepsMax) return;
     // A seek then replays so few steps that dragging costs about as much as playing.
@@ -53,7 +53,7 @@ PageTrack::PageTrack(sim::History& history, const sim::Position& from,
         points_[i].fraction = points_[i - 1].fraction + length_before(i) +
                               (is_main[i] ? kMainEventShare * time_length / main_count : 0);
     }
-    // The last state needs room too, or the last milestone could not be told from the page itself.
+    // Leave room after the last point, to separate the last milestone from the page itself.
     const float length = points_.back().fraction * 1.05F;
     for (Point& point : points_) point.fraction /= length;
 }

@@ -14,8 +14,8 @@ class PageTrack {
     // Creates an empty track.
     PageTrack() = default;
     // Replays `history` from `from` to `to`, which moves its cursor and pins checkpoints in it. The
-    // track is empty if nothing happens in between, or too much to replay within a frame. REQUIRES:
-    // `from` is on the path to `to`.
+    // track is empty if nothing happens in between, or too much to replay within a frame.
+    // REQUIRES: `from` is on the path to `to`.
     PageTrack(sim::History& history, const sim::Position& from, const sim::HistoryCursor& to);
 
     [[nodiscard]] bool empty() const { return points_.empty(); }
@@ -23,7 +23,7 @@ class PageTrack {
     // The remaining methods require that the track is not empty. Fractions are in [0, 1].
 
     // Moves `history` to `fraction`. If that is forward, its cluster emits the events on the way.
-    // REQUIRES: it is the history that the track was made with.
+    // REQUIRES: the track was made with `history`.
     void Seek(sim::History& history, float fraction) const;
     // Returns the fraction of `position`, or that of the nearer end if it is outside the track.
     [[nodiscard]] float FractionOf(const sim::Position& position) const;

@@ -90,7 +90,7 @@ std::optional<std::vector<bool>> CutLinksAfter(std::span<const sim::Command> com
     return is_cut;
 }
 
-// A request without a recipient finds its own way, so it agrees with any.
+// A request without a recipient may go to any server, so it matches any recipient.
 bool RecipientsAgree(std::optional<NodeId> a, std::optional<NodeId> b) {
     return !a || !b || a == b;
 }

@@ -12,15 +12,13 @@
 
 namespace raft::course {
 
-// Returns the server, the link or the messages in flight that `command` would act on. Empty if it
-// has no such object, as with a request to any server, a partition or a server that does not exist
-// yet.
+// Returns the server, the link or the messages in flight that `command` would act on. Empty if
+// there are none, as for a request to any server, a partition or a server not yet added.
 [[nodiscard]] std::vector<Target> TargetsOfAction(const sim::Command& command,
                                                   const sim::Cluster& cluster);
 
 // Returns whether the user's `command` is the action `requested`, as far as a menu or a key can
-// express it. For example, any write counts as the script's write, unless it goes to another
-// server.
+// express it. For example, any write counts as the script's, unless it goes to another server.
 [[nodiscard]] bool IsSameAction(const sim::Command& command, const sim::Command& requested,
                                 const sim::Cluster& cluster);
 
@@ -29,7 +27,7 @@ namespace raft::course {
 [[nodiscard]] bool ChangeSameLinks(std::span<const sim::Command> commands,
                                    const sim::Command& requested, const sim::Cluster& cluster);
 
-// Returns whether the targets of `command` say all about it, so that it has no value of its own.
+// Returns whether `command` is fully specified by its targets, with no other argument.
 [[nodiscard]] bool IsDeterminedByTargets(const sim::Command& command);
 
 // When the menus of a lesson offer a type of command.

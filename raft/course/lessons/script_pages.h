@@ -1,4 +1,4 @@
-// What a script says about its pages, without running it. `line` is an index into its lines.
+// Reads the properties of a script's pages without running it. `line` is a line index.
 #pragma once
 
 #include <cstddef>
@@ -30,15 +30,15 @@ namespace raft::course {
 // Returns the screen parts of the `show` command that is in force before `line`.
 [[nodiscard]] std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script,
                                                                   std::size_t line);
-// Returns the parts that any page of the cluster that is current at `line` shows with its ring.
+// Returns all parts that are shown beside the ring on any page of the cluster in use at `line`.
 [[nodiscard]] std::vector<sim::ScreenPart> ExampleParts(const sim::Script& script,
                                                         std::size_t line);
 // Returns the slide of the page that ends before `line`.
 [[nodiscard]] Narration::Slide SlideAt(const sim::Script& script, std::size_t line);
 // Returns false if `slide` has points, a schematic diagram, or a recap of earlier pictures.
 [[nodiscard]] bool ShowsCurrentCluster(const Narration::Slide& slide);
-// Returns the parts of the picture that move on the way to the first page after `line`, if that is
-// a slide that has chosen them. Otherwise any part may move.
+// Returns the parts of the picture that are animated before the first page after `line`, if that
+// page is a slide that selects its parts. Otherwise returns nullopt: any part may move.
 [[nodiscard]] std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(
     const sim::Script& script, std::size_t line);
 // Returns whether the slide that ends before `line` has another title than the one that ends before
@@ -51,8 +51,7 @@ namespace raft::course {
 [[nodiscard]] LocalizedText FeedbackOnTask(const sim::Script& script, std::size_t line);
 // Returns the objects highlighted by the text that ends before `line`.
 [[nodiscard]] sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line);
-// Returns the goal of the `why not` command before the texts that end at `line`, if there
-// is one.
+// Returns the goal of the `why not` command before the texts that end at `line`, if any.
 [[nodiscard]] std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line);
 
 }  // namespace raft::course

@@ -1,4 +1,4 @@
-// Words the user's actions as the question that they ask.
+// Describes the user's actions as a "What if ...?" title.
 #pragma once
 
 #include <span>

@@ -70,7 +70,7 @@ std::optional<ScriptDraft> ReplaceLeader(const ScriptDraft& scene, NodeId leader
     return std::nullopt;
 }
 
-// What a leader knows at one moment.
+// A leader's replication and commit state at one time.
 struct LeaderMoment {
     std::vector<Progress> progress{};
     Index replicated_index = 0;  // The last entry that it knows to be on a majority.
@@ -213,9 +213,9 @@ void SayHowFar(ScriptDraft& draft, const CommitState& commit) {
              args);
 }
 
-// A commitIndex either stays or moves to the median matchIndex, so a question about one moment
-// could be answered by tossing a coin. The multiple-choice form therefore asks about two: before
-// and after the replies. REQUIRES: the replies have arrived in `draft`.
+// A commitIndex either stays or moves to the median matchIndex, so a question about one point in
+// time could be answered by tossing a coin. The multiple-choice form therefore asks about two:
+// before and after the replies. REQUIRES: the replies have arrived in `draft`.
 void WriteHowFar(QuestionWriter& writer, const ScriptDraft& draft, NodeId leader,
                  Index first_commit, const LeaderMoment& before, std::uint64_t seed) {
     const LeaderMoment after(draft, leader);
@@ -248,7 +248,7 @@ void WriteHowFar(QuestionWriter& writer, const ScriptDraft& draft, NodeId leader
              {"u", log.TermAt(moment->replicated_index).value_or(0)},
              {"c", moment->commit_index}});
     }
-    // The index stays at both moments, at the first or at neither, by a right and by a wrong count.
+    // commitIndex stays at both times, at the first or at neither, with right and wrong counts.
     const auto miscount = [&](Index index) {
         return after.replicated_index < log.last_index() ? index + 1 : index - 1;
     };
@@ -274,7 +274,7 @@ std::optional<Question> AskHowFar(ScriptDraft& draft, NodeId leader, Index first
                                   std::uint64_t seed) {
     const LeaderMoment before_replies(draft, leader);
     const CommitState commit(draft, leader);
-    // Three entries to choose from, and something to decide.
+    // The question needs three entries to choose from, and one that is not yet committed.
     const Index last_index = draft.LogOf(leader).last_index();
     if (commit.commit_after == 0 || commit.commit_before == last_index || last_index < 3)
         return std::nullopt;
@@ -354,7 +354,7 @@ std::optional<Question> AskWhatMayBeApplied(Rng& rng, ExerciseParams params) {
     // The commitIndex first advances before the replies (2), with them (1), or not at all (0).
     const std::size_t rule_case = params.outcome_selector % 3;
     CommitState::Outcome wanted_outcome = rule_case == 0 ? kMisleads : kAdvances;
-    if (params.outcome_selector % 5 == 4) wanted_outcome = kStays;  // Only as an exercise.
+    if (params.outcome_selector % 5 == 4) wanted_outcome = kStays;  // Interactive form only.
     // Only the other leader can overwrite a replicated entry. It is isolated in the other cases
     // too, or that would give the answer away.
     auto reelected =
@@ -438,7 +438,7 @@ void ElectSuccessor(ScriptDraft& scene, const Survival& survival, const char* ex
     scene.Do(expect, args).Do("focus log {H} {i}", args).Say(text, args);
 }
 
-// Why the next entry is not safe.
+// Explains why the entry after `safe_index` can be lost.
 void SayWhyLost(ScriptDraft& scene, const Survival& survival) {
     const DraftArgs args = {
         {"L", survival.leader},
@@ -617,7 +617,6 @@ std::optional<Question> AskForOldLeadersCommit(Rng& rng, ExerciseParams params) 
 
 namespace {
 
-// A joint configuration.
 struct JointChange {
     NodeId leader{};
     std::vector<NodeId> old_voters{};

@@ -120,8 +120,7 @@ std::vector<TextChoice> StateChoices(const ServerState& restarted_state,
         {describe({misconceived_state.vote, misconceived_state.commit, wrong_log}), scene_name}};
 }
 
-// `last_index` is the index of the server's last entry, and `entry_lost` whether the crash loses
-// it.
+// `last_index` is that of the server's last entry, which the crash loses if `entry_lost`.
 void WriteWhatACrashLoses(QuestionWriter& writer, NodeId server, Index last_index,
                           bool entry_lost) {
     const DraftArgs args = {{"F", server}, {"k", last_index}};
@@ -365,18 +364,17 @@ struct WriteCase {
     bool on_majority = false;  // Whether a majority stores the write. Ignored at level 1.
 };
 
-// The outcome is independent of the number of replicas. It can depend on the election only if four
-// servers are running, so that outcome is rarer, or their number would reveal it.
+// The outcome is independent of the number of replicas. `kDepends` is possible only with four
+// running servers, so it is made rarer; otherwise the number of running servers would reveal it.
 WriteCase WriteCaseOf(std::size_t outcome_selector) {
     const std::size_t rule_case = outcome_selector % 5;
     if (rule_case == 4) return {WriteOutcome::kDepends, outcome_selector % 2 == 0};
     return {rule_case % 2 == 0 ? WriteOutcome::kNever : WriteOutcome::kAlways, rule_case < 2};
 }
 
-// Lets up to two other leaders come and go after the crash, as in Figure 8, and perhaps crashes
-// another server. Returns nullopt unless the write then has the replicas that its case requires.
-// Unless `params` allows shortcuts, a running server must have the write, and some log a later
-// term.
+// Simulates up to two more leaders after the crash, as in Figure 8, and perhaps crashes another
+// server. Returns nullopt unless the write then has the replicas that its case requires. Unless
+// `params` allows shortcuts, a running server must have the write, and some log a later term.
 std::optional<ScriptDraft> PassLaterTerms(ScriptDraft past, Rng& rng, NodeId leader,
                                           const PendingWrite& write, ExerciseParams params) {
     const std::vector<NodeId> others = past.IdsExcept(leader);

@@ -89,7 +89,7 @@ ServerChoice AttemptOf(const ScriptDraft& question_draft, NodeId server, bool wi
                  {server_arg, {"voters", PossibleVoters(question_draft, server)}});
     } else {
         scene.Do("expect not {S} leader", {server_arg});
-        // Nobody loses for another reason.
+        // A running candidate can lose only because of its log.
         const auto voter = RefuserOf(scene, server);
         RAFT_CHECK(voter.has_value());
         SayWhyRefused(scene, server, *voter);
@@ -157,8 +157,8 @@ void WriteWhoCanWin(QuestionWriter& writer, const ScriptDraft& question_draft) {
 }
 
 // Returns whether, with the servers in `running`, the winners have different logs, and neither the
-// last term alone, nor currentTerm, nor the length before the last term tells them from the losers.
-// Nor may the losers be exactly the servers with the shortest and the longest logs.
+// last term alone, nor currentTerm, nor comparing lengths before last terms separates them from the
+// losers. Nor may the losers be exactly the servers with the shortest and the longest logs.
 bool NeedsWholeComparison(const ScriptDraft& past, std::vector<NodeId> running) {
     const auto last_of = [&](NodeId id) { return past.LogOf(id).last(); };
     std::ranges::sort(running, {}, last_of);
@@ -428,7 +428,7 @@ std::optional<Question> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     const std::vector<NodeId> granters = CorrectServers(choices);
     if (granters.empty() || granters.size() + 1 == choices.size()) return std::nullopt;
     if (!may_be_easy && GrantersStandOut(draft, candidate, granters)) return std::nullopt;
-    // Servers named as having voted are easy. Higher levels need one that rejects for another
+    // A server that has already voted is easy to judge. Higher levels need a rejection for another
     // reason.
     std::vector<NodeId> refusers = draft.IdsExcept(candidate);
     std::erase_if(refusers,

@@ -28,7 +28,7 @@ struct MockExam {
     std::uint64_t seed = 0;
     std::vector<Question> questions{};
     std::vector<std::vector<bool>> selected_choices{};  // Indexed by question and choice.
-    std::size_t page_index = 0;  // The index of the open question, or their number for the results.
+    std::size_t page_index = 0;  // The open question, or `questions.size()` for the results.
     bool is_submitted = false;
 
     // Selects or deselects a choice of the open question. Unless that has several right choices,
@@ -40,7 +40,7 @@ struct MockExam {
     [[nodiscard]] std::size_t Score() const;  // The number of right answers.
 };
 
-// Returns those of `kExamTopics` that are about these lessons, or all if there is no number.
+// Returns those of `kExamTopics` that are about these lessons, or all if the list is empty.
 [[nodiscard]] std::vector<Exercise> ExamTopicsOn(const std::vector<std::string>& lesson_numbers);
 // Returns an exam with one question on each of those topics, in random order. It asks only about
 // the rules of those lessons. Deterministic on all platforms.

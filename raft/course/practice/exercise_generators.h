@@ -25,7 +25,7 @@ struct ExerciseParams {
     // tests/exam/try_shortcuts.py measures them.
     bool allows_shortcuts = false;
     std::size_t level = 1;   // 1 to kLevelCount: more servers, more terms, longer logs.
-    std::uint64_t seed = 0;  // For the choices that only the multiple-choice form has.
+    std::uint64_t seed = 0;  // For the random draws of the multiple-choice form.
 
     [[nodiscard]] std::size_t server_count() const { return level == 1 ? 3 : 5; }
 };

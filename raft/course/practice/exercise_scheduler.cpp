@@ -71,7 +71,7 @@ AnswerHistory HistoryOf(const Answers& answers) {
 // The priority of a kind of exercise; the largest is chosen.
 struct Priority {
     int failure_age = 0;  // Age of the oldest failed misconception that it tests, or 0.
-    // It was missed last time, although its misconceptions have since been passed in other kinds.
+    // The last answer was wrong, although other kinds have since cleared its misconceptions.
     bool was_missed = false;
     int overdue_count = 0;  // Number of exercises by which it is overdue.
 
@@ -81,7 +81,7 @@ struct Priority {
 // Returns nullopt if it tests a misconception that was failed too recently.
 std::optional<Priority> PriorityOf(const AnswerHistory& history, Exercise exercise) {
     constexpr int kNever = 1000;
-    constexpr int kBaseInterval = 4;  // The base interval; doubles with each right answer.
+    constexpr int kBaseInterval = 4;  // Doubles with each right answer.
     constexpr int kDoublings = 5;
     const auto found = history.kinds.find(exercise);
     const LastResult last_result =

@@ -24,8 +24,8 @@ void RecordAnswer(Answers& answers, const std::string& subject, bool is_correct)
 
 // Returns the kind of exercise to give next.
 [[nodiscard]] Exercise NextExercise(const Answers& answers);
-// Returns a level in [1, kLevelCount]: from 1, up with each right answer and down with each wrong
-// one.
+// Returns a level in [1, kLevelCount]. It starts at 1, rises with each right answer and falls with
+// each wrong one.
 [[nodiscard]] std::size_t LevelOf(const Answers& answers, Exercise exercise);
 
 }  // namespace raft::course

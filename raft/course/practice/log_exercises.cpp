@@ -238,8 +238,8 @@ std::vector<std::vector<Entry>> ImpossibleLogs(const ScriptDraft& past, NodeId h
     return {pool[0].first, pool[1].first, pool[2].first};
 }
 
-// `logs` are the wrong choices. Those of the exercise must also lead to a scene, and would make the
-// right one stand out.
+// `logs` are the wrong choices. The interactive form's are not reused: they are limited to logs
+// with a refuting scene, which would make the right choice stand out.
 void WriteWhichLogCanExist(QuestionWriter& writer, const ScriptDraft& past, NodeId hidden_server,
                            std::vector<std::vector<Entry>> logs, Rng& rng) {
     logs.push_back(EntriesOf(past.LogOf(hidden_server)));
@@ -344,7 +344,6 @@ std::optional<Question> AskWhichLogCanExist(Rng& rng, ExerciseParams params) {
 
 namespace {
 
-// An AppendEntries in flight.
 struct InFlightAppend {
     NodeId from{};
     NodeId to{};
@@ -367,7 +366,7 @@ struct Response {
 enum class AppendCase : std::uint8_t { kTooShort, kConflict, kAppended, kReplaced, kDuplicate };
 constexpr std::size_t kAppendCases = 5;
 
-// What the follower really does.
+// The follower's actual response.
 struct AppendOutcome {
     Response response{};
     AppendCase rule_case{};
@@ -504,7 +503,7 @@ ScriptDraft PlayWrongFailure(const ScriptDraft& question_draft, const InFlightAp
     return scene;
 }
 
-// What the message says, and the question.
+// Describes the request, and asks the question.
 void AskForResponse(ScriptDraft& draft, const InFlightAppend& request) {
     const DraftArgs args = {
         {"L", request.from},
@@ -521,7 +520,6 @@ void AskForResponse(ScriptDraft& draft, const InFlightAppend& request) {
     draft.Ask(_("How does {F} reply, and what is its log afterwards?"), args);
 }
 
-// The texts about one `AppendCase`.
 struct AppendCaseTexts {
     MsgId narration;    // In the exercise.
     MsgId explanation;  // In the multiple-choice form.
@@ -542,7 +540,7 @@ constexpr AppendCaseTexts kAppendCaseTexts[kAppendCases] = {
        "(Figure 2, AppendEntries, step 3).")},
 };
 
-// Explains the outcome in both forms of the question. The script delivers the message for that.
+// Explains the outcome in both forms of the question. Also delivers the request in `draft`.
 void ExplainOutcome(QuestionWriter& writer, ScriptDraft& draft, const InFlightAppend& request,
                     const AppendOutcome& outcome) {
     const EntryId prev = request.append.prev_log;

@@ -93,10 +93,9 @@ static_assert(std::size(kExerciseRows) == kExerciseCount);
 
 constexpr std::size_t kOutcomeSelectors = 60;
 
-// Its first draw is the outcome selector.
+// The first number drawn from the result is `ExerciseParams::outcome_selector`.
 Rng RngOfQuestion(Exercise exercise, std::uint64_t seed) {
-    constexpr std::uint64_t kStride =
-        11;  // Fixed, so that a new kind changes no other's questions.
+    constexpr std::uint64_t kStride = 11;  // Fixed, so a new kind changes no other question.
     return Rng(seed * kStride + static_cast<std::uint64_t>(exercise));
 }
 

@@ -15,7 +15,6 @@
 
 namespace raft::course {
 
-// The kinds of exercise.
 enum class Exercise : std::uint8_t {
     kWhoCanWin,         // Given logs, terms and crashes: who can be the next leader?
     kWhoseTimer,        // Whose election timer does a RequestVote reset?
@@ -59,8 +58,8 @@ struct ExerciseSpec {
 // Returns the case of the question with this seed, at any level, without generating it.
 [[nodiscard]] std::size_t RuleCaseOf(Exercise exercise, std::uint64_t seed);
 
-// Generates the exercise whose `Question::scenario_id` is `id`. The seed and the level
-// are optional, and default to 1 and 2. Returns nullopt for any other id.
+// Generates the exercise whose `Question::scenario_id` is `id`. The seed and the level are
+// optional, and default to 1 and 2. Returns nullopt for any other id.
 [[nodiscard]] std::optional<Question> FindQuestion(std::string_view id);
 
 }  // namespace raft::course

@@ -66,7 +66,7 @@ struct Question {
     // "Select all that apply"; otherwise exactly one is correct.
     bool allows_multiple_selection = false;
     LocalizedText explanation{};
-    // The question hardly depends on its situation, so a lesson asks it once per `explanation`.
+    // The answer hardly depends on the cluster's state, so a lesson asks it once per `explanation`.
     bool is_situation_independent = false;
 };
 

@@ -67,7 +67,7 @@ class QuestionWriter {
     // Leaves only the interactive form, if the other would be ambiguous or too easy.
     void OmitMultipleChoice() { question_.choices.clear(); }
 
-    // Returns the question, or nullopt if the draft is invalid. REQUIRES: is called once.
+    // Returns the question, or nullopt if the draft is invalid. Call only once.
     [[nodiscard]] std::optional<Question> Finish();
 
   private:

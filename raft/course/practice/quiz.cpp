@@ -188,7 +188,7 @@ std::vector<Question::Choice> VoteChoices::WrongWhenGranted() const {
             wrong.push_back(Refuse(_("my log is longer")));
         return wrong;
     }
-    // A second granting choice, so that the correct one does not stand out.
+    // A second choice that grants the vote, so that the correct one does not stand out.
     wrong.push_back({FormatText(_("I vote for {candidate}, but stay in term {term}"),
                                 {{"candidate", handled_.sender()},
                                  {"term", handled_.node_before.current_term()}}),

@@ -26,7 +26,7 @@ struct MisconceivedLogs {
     std::vector<Entry> appended{};     // Entries are appended to the end of the log.
 };
 // Returns those results for the log `own_log` when `sent_entries` follows its first `prev_index`
-// entries. REQUIRES: prev_index <= own.size().
+// entries. REQUIRES: prev_index <= own_log.size().
 [[nodiscard]] MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own_log,
                                                    std::size_t prev_index,
                                                    const Entries& sent_entries);

@@ -17,7 +17,7 @@ namespace {
 using verify::kVerdictChoices;
 using verify::RuleVerdict;
 
-// Joins the `say` commands of `run` into at most three, so that a detour stays short.
+// Joins the `say` commands of `run` into at most three, to keep the scene short.
 verify::Commands InFewPages(const verify::Commands& run) {
     constexpr std::ptrdiff_t kPagesMax = 3;
     const std::ptrdiff_t say_count =
@@ -39,7 +39,7 @@ verify::Commands InFewPages(const verify::Commands& run) {
     return commands;
 }
 
-// The key gives the verdict, then `reason`, and then the run if there is one.
+// The explanation gives the verdict, then `reason`, and then the failing run if there is one.
 Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
                            const LocalizedText& reason) {
     const verify::FailingRun* const run = answer.run;
@@ -88,8 +88,8 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
     return question;
 }
 
-// A harmless change has its reason as its key, which a test checks against the whole search. Any
-// other needs a run. Returns nullopt if a short search does not find one.
+// A harmless change is explained by its stated reason, which a test checks against the full search.
+// Any other change needs a failing run. Returns nullopt if a short search finds none.
 std::optional<Question> QuestionAboutBug(Bug bug, const BugSet& bugs) {
     const RuleVerdict verdict = verify::VerdictOfReason(bug);
     if (verdict == RuleVerdict::kNoProblemFound)

@@ -134,13 +134,13 @@ void SimulateTerm(ScriptDraft& draft, Rng& rng, NodeId leader, bool isolate_lead
 // Simulates `term_count` such terms with random candidates on a new cluster.
 [[nodiscard]] ScriptDraft SimulatePast(Rng& rng, std::size_t server_count, std::size_t term_count);
 // Simulates a term in which a server of `side` is elected by that side, if possible, and then loses
-// its followers one by one. It may append an entry before each loss and after the
-// last, so that the logs end at different indexes of one term.
+// its followers one by one. It may append an entry before each loss and after the last, so that the
+// logs end at different indexes of one term.
 void SimulateUnevenTerm(ScriptDraft& draft, Rng& rng, std::vector<NodeId> side);
 // Crashes and restarts leaders and candidates, whose volatile state `given` cannot express.
 void RestartNonFollowers(ScriptDraft& past);
-// Appends a `given` line with the state of server `id` in `past`, but with this log. With
-// `elected`, the server has its term, vote and leadership from there.
+// Appends a `given` line with the state of server `id` in `past`, but with this log. If `elected`
+// is set, the server's term, vote and leadership are taken from that draft.
 void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
                 const std::vector<Entry>& log, const ScriptDraft* elected = nullptr);
 // Returns a new draft that starts from the servers' state in `past`. Messages in flight are lost.
