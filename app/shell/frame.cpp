@@ -104,7 +104,7 @@ void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_con
     if (panel.is_slide && activity == session::Activity::kInSideRun) {
         AddStep(run, ui, app_state);
     } else if (!panel.hides_focus) {
-        AddMoment(run, app_state);
+        AddFocusedEvent(run, app_state);
     }
     if (panel.is_slide && activity != session::Activity::kFree) AddEarlierCluster(run, app_state);
     views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);

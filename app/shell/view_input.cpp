@@ -164,7 +164,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
     };
 }
 
-void AddMoment(Run& run, views::AppState& app_state) {
+void AddFocusedEvent(Run& run, views::AppState& app_state) {
     if (app_state.scrubber.is_rewound) return;
     app_state.focused_event = run.document().FocusedEvent(!run.playing());
 }
@@ -175,7 +175,7 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
         activity == session::Activity::kInScene || app_state.scrubber.is_rewound ||
         (is_narrated && run.playing()))
-        return AddMoment(run, app_state);
+        return AddFocusedEvent(run, app_state);
     Document& document = run.document();
     const Document::ToldStep step = document.StepToTell();
     app_state.step_size = step.size;
@@ -184,7 +184,7 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     // A page keeps its mark until the user steps. At a fixed speed, the caption lags behind.
     const bool follows_step = is_narrated ? document.has_stepped_here() || document.is_stepping()
                                           : !run.playing() || document.is_paced();
-    if (!follows_step) return AddMoment(run, app_state);
+    if (!follows_step) return AddFocusedEvent(run, app_state);
     app_state.focused_event = document.EventOfStep();
 }
 

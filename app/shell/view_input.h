@@ -16,7 +16,7 @@ namespace app::shell {
 [[nodiscard]] views::AppState AppStateOf(Run& run, const views::UiState& ui,
                                          const Platform& platform);
 // Puts the latest notable event in focus, as on a page, in a figure and in a video.
-void AddMoment(Run& run, views::AppState& app_state);
+void AddFocusedEvent(Run& run, views::AppState& app_state);
 // Adds the step for the caption, and the event in focus.
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state);
 // Adds the state before the latest step or, on a page, that of the previous page.

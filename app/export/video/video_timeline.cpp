@@ -44,8 +44,8 @@ Micros TimeLeftInScript(const session::Run& run) {
 
 // Seeks to the start of the video, and returns its end. `End::time` is set unless the video ends
 // with the script, which has yet to run. `End::position` is set for an end at a named event.
-EventPlayer::End GoToFirstMoment(session::Run& run, const VideoOptions& video,
-                                 const session::ResolvedTimeRange& range) {
+EventPlayer::End GoToStartOfVideo(session::Run& run, const VideoOptions& video,
+                                  const session::ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
     const auto& event_time_spec =
         video.range_end && !video.range_end->is_absolute() ? video.range_end : video.range_start;
@@ -163,7 +163,7 @@ Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
 
 Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     const Micros from = range_.from.value_or(0);
-    const EventPlayer::End end = GoToFirstMoment(workspace_->run(), video, range_);
+    const EventPlayer::End end = GoToStartOfVideo(workspace_->run(), video, range_);
     const Micros simulated_duration =
         end.time ? *end.time - from : TimeLeftInScript(workspace_->run());
     if (simulated_duration <= 0) {

@@ -233,7 +233,7 @@ bool IsUnderWay(const sim::Cluster& cluster) {
     };
     // A server that can reach the leader is about to step down, or to have its log repaired.
     // Entries beyond the leader's last one stay until the next write.
-    const auto is_repaired = [&](const sim::Server& server) {
+    const auto awaits_repair = [&](const sim::Server& server) {
         const Node& node = server.node();
         return leader.configuration().IsMember(server.id()) &&
                sim::AreConnected(cluster.simulation(), leader.id(), server.id()) &&
@@ -241,7 +241,7 @@ bool IsUnderWay(const sim::Cluster& cluster) {
                 !node.log().Matches(leader.log().last()));
     };
     return std::ranges::any_of(cluster.requests(), is_in_flight) ||
-           std::ranges::any_of(cluster.servers(), is_repaired);
+           std::ranges::any_of(cluster.servers(), awaits_repair);
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ std::vector<NamedEntry> EntriesOfGroundTruth(const Event& event, Index last) {
     return entries;
 }
 
-bool GroundTruthHave(const Event& event, const NamedEntry& entry) {
+bool GroundTruthHas(const Event& event, const NamedEntry& entry) {
     if (!event.ground_truth || entry.id.index < event.ground_truth->first_index) return false;
     const Index offset = entry.id.index - event.ground_truth->first_index;
     const Entries& entries = event.ground_truth->entries;
@@ -512,7 +512,7 @@ void FactLog::AddVote(const Event& event, const VoteJudged& body) {
     Fact& vote = WriteMinorFact(PlainFact(event));
     vote.entries = NamedIn(*event.server, 1, own_last.index);
     std::erase_if(vote.entries,
-                  [&](const NamedEntry& entry) { return !GroundTruthHave(event, entry); });
+                  [&](const NamedEntry& entry) { return !GroundTruthHas(event, entry); });
     if (vote.entries.empty()) return;
     vote.As<facts::Voted>()->candidate_last_term = candidate_last.term;
     vote.As<facts::Voted>()->own_last_term = own_last.term;
@@ -589,7 +589,7 @@ std::vector<NamedEntry> FactLog::LatestWritesOf(std::string_view key) const {
 
 std::vector<NamedEntry> FactLog::RemoveHolder(const Event& event, Index first) {
     std::vector<NamedEntry> lost = NamedIn(*event.server, first, kNumberMax);
-    std::erase_if(lost, [&](const NamedEntry& entry) { return GroundTruthHave(event, entry); });
+    std::erase_if(lost, [&](const NamedEntry& entry) { return GroundTruthHas(event, entry); });
     for (const NamedEntry& entry : lost) Find(entry)->holders.erase(*event.server);
     return lost;
 }
@@ -630,7 +630,7 @@ void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
     }
     std::vector<NamedEntry> stored;
     for (TrackedEntry& tracked : entries_) {
-        if (GroundTruthHave(event, tracked.entry) && tracked.holders.insert(server).second)
+        if (GroundTruthHas(event, tracked.entry) && tracked.holders.insert(server).second)
             stored.push_back(tracked.entry);
     }
     if (keeps_minor_facts_) AddMisplacedEntry(event, body);

@@ -520,9 +520,9 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     if (!server.waiting_reads_.empty()) sim.clients.AnswerReads(sim, server, id);
 }
 
-void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot_index) {
-    server.state_machine_ = MachineFromSnapshot(&snapshot_index);
-    const EntryId last_included = snapshot_index.last_included;
+void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot) {
+    server.state_machine_ = MachineFromSnapshot(&snapshot);
+    const EntryId last_included = snapshot.last_included;
     server.apply_limit_index_ = last_included.index;
     const EventId id = sim.Emit(server.id(), server.cause_events.commit_advanced,
                                 AppliedEvent{last_included.index, last_included.term, true});

@@ -169,7 +169,7 @@ class Servers {
     void ApplyStage(Simulation& sim, Server& server, const Ready& ready);
     void ApplyOne(Simulation& sim, Server& server, Index index);
     // Replaces the state machine with the snapshot that the step installed.
-    void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot_index);
+    void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot);
     // Only queues a `kSnapshot` input; `CompactLog` does the work.
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
     // No-op unless `Node::CanCompact(index)`.

@@ -348,7 +348,7 @@ static Arguments InjectArguments(Inject& inject) {
 }
 
 // Formats a field's value, or returns nullopt if it has its default value.
-static std::optional<std::string> QuoteKeyOrValue(const MessageField& field) {
+static std::optional<std::string> PrintFieldValue(const MessageField& field) {
     if (auto* const* number = std::get_if<std::uint64_t*>(&field.value)) {
         if (**number != 0) return std::to_string(**number);
     } else if (auto* const* time = std::get_if<Micros*>(&field.value)) {
@@ -371,7 +371,7 @@ std::string PrintFields(const Message& message) {
     Message copy = message;  // `FieldsOf` needs a mutable message.
     std::string text;
     for (const MessageField& field : raft::FieldsOf(copy)) {
-        const std::optional<std::string> value = QuoteKeyOrValue(field);
+        const std::optional<std::string> value = PrintFieldValue(field);
         if (value) text += std::string(" ") + field.name + "=" + *value;
     }
     return text;

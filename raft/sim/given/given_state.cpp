@@ -269,8 +269,8 @@ MaybeBroken FindIncompleteLeader(const GivenServer& leader, const GivenServer& o
 
 // ---- One server and a majority ----
 
-template <class Predicate>
-std::size_t CountGiven(GivenServers servers, Predicate predicate) {
+template <class Test>
+std::size_t CountGiven(GivenServers servers, Test predicate) {
     return static_cast<std::size_t>(std::ranges::count_if(servers, predicate));
 }
 

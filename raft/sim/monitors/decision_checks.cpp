@@ -30,8 +30,8 @@ bool IsListedVoter(const Configuration& configuration, NodeId id) {
 }
 
 // Whether `agrees` holds for more than half of the voters, and of the outgoing ones (§6).
-template <class Predicate>
-bool MostVotersAgree(const Configuration& configuration, const Predicate& agrees) {
+template <class Test>
+bool MostVotersAgree(const Configuration& configuration, const Test& agrees) {
     const auto most_of = [&](const std::vector<NodeId>& voters) {
         return 2 * std::ranges::count_if(voters, agrees) > std::ssize(voters);
     };
@@ -222,14 +222,14 @@ class StepJudge {
     }
 
     // Whether a majority agrees in the configuration with which the leader began this input.
-    template <class Predicate>
-    [[nodiscard]] bool HasQuorum(const Predicate& agrees) const {
+    template <class Test>
+    [[nodiscard]] bool HasQuorum(const Test& agrees) const {
         return MostVotersAgree(record_.configuration, agrees);
     }
     // Whether `suffices` holds for the latest rounds that a majority has replied to. Unlike a
     // commit, a read may use a configuration that was appended during this input.
-    template <class Predicate>
-    bool IsConfirmed(const Predicate& suffices) {
+    template <class Test>
+    bool IsConfirmed(const Test& suffices) {
         const auto has_replied = [&](NodeId id) {
             return id == node_.id() || suffices(PeerOf(id).acked_round);
         };
