@@ -103,21 +103,41 @@ class RandomChoice {
     std::size_t total_weight_ = 0;
 };
 
+// What a run repeats: `FuzzRun::Step`, or the sequence of actions of the same name.
+enum class Strategy : std::uint8_t {
+    kRandomSteps,
+    kRestartBetweenMajorities,
+    kCutOffAndCompare,
+    kDeliverLate,
+    kReplyAfterRestart,
+};
+
+// The seed decides, and not a draw, so that every 90 seeds have the same share of each strategy:
+// 40% random steps, 30% `kCutOffAndCompare`, and 10% each of the others.
+Strategy StrategyOf(std::uint64_t seed) {
+    if (seed % 10 == 5) return Strategy::kRestartBetweenMajorities;
+    if (seed % 3 == 0) return Strategy::kCutOffAndCompare;
+    if (seed % 9 == 1) return Strategy::kDeliverLate;
+    if (seed % 9 == 4) return Strategy::kReplyAfterRestart;
+    return Strategy::kRandomSteps;
+}
+
 // The features and the workload of one run. Numbers are percentages.
 struct RunFeatures {
     RunFeatures(std::uint64_t seed, Rng& rng)
-        : tests_persistence(seed % 10 == 5),
-          compares_sides(seed % 3 == 0 && !tests_persistence),
-          delivers_late(seed % 9 == 1 && !tests_persistence),
-          replies_late(seed % 9 == 4 && !tests_persistence),
+        : strategy(StrategyOf(seed)),
           has_awkward_values(seed % 7 == 2),
           has_long_log(seed % 101 == 50),
-          uses_leases(rng.Percent(compares_sides || replies_late ? 75 : 30)),
+          uses_leases(rng.Percent(strategy == Strategy::kCutOffAndCompare ||
+                                          strategy == Strategy::kReplyAfterRestart
+                                      ? 75
+                                      : 30)),
           drift_bound(uses_leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
                                                                             2'000'000, 3'000'000})
                                   : kRatioOne),
-          membership_change_percent(
-              rng.Percent(delivers_late ? 70 : 40) ? rng.Pick(std::array{10, 50, 100}) : 0),
+          membership_change_percent(rng.Percent(strategy == Strategy::kDeliverLate ? 70 : 40)
+                                        ? rng.Pick(std::array{10, 50, 100})
+                                        : 0),
           voter_replacement_percent(rng.Pick(std::array{0, 0, 30, 100})),
           learner_change_percent(rng.Pick(std::array{0, 30, 100})),
           read_percent(rng.Pick(std::array{0, 0, 25, 100})),
@@ -128,14 +148,9 @@ struct RunFeatures {
           send_once_percent(rng.Pick(std::array{10, 50, 100})) {}
 
     // Whether the run repeats a sequence of actions, which needs a working cluster, and not `Step`.
-    [[nodiscard]] bool has_sequences() const {
-        return tests_persistence || compares_sides || delivers_late || replies_late;
-    }
+    [[nodiscard]] bool has_sequences() const { return strategy != Strategy::kRandomSteps; }
 
-    bool tests_persistence;         // The run consists of `RestartBetweenMajorities`.
-    bool compares_sides;            // The run consists of `CutOffAndCompare`.
-    bool delivers_late;             // The run consists of `DeliverLate`.
-    bool replies_late;              // The run consists of `ReplyAfterRestart`.
+    Strategy strategy;
     bool has_awkward_values;        // Keys and values contain `kAwkwardTexts`.
     bool has_long_log;              // The run begins with `FillLogPage`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
@@ -207,12 +222,25 @@ class FuzzRun {
         if (features_.has_long_log) FillLogPage();
         const Micros end_time = cluster_.now() + options_.fault_phase_duration;
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
-        Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
-        if (features_.delivers_late) step = &FuzzRun::DeliverLate;
-        if (features_.tests_persistence) step = &FuzzRun::RestartBetweenMajorities;
-        if (features_.replies_late) step = &FuzzRun::ReplyAfterRestart;
-        for (int n = 0; n < step_count && cluster_.now() < end_time && !HasFailed(); ++n)
-            (this->*step)();
+        for (int n = 0; n < step_count && cluster_.now() < end_time && !HasFailed(); ++n) {
+            switch (features_.strategy) {
+                case Strategy::kRandomSteps:
+                    Step();
+                    break;
+                case Strategy::kRestartBetweenMajorities:
+                    RestartBetweenMajorities();
+                    break;
+                case Strategy::kCutOffAndCompare:
+                    CutOffAndCompare();
+                    break;
+                case Strategy::kDeliverLate:
+                    DeliverLate();
+                    break;
+                case Strategy::kReplyAfterRestart:
+                    ReplyAfterRestart();
+                    break;
+            }
+        }
         if (!HasFailed()) RepairAll(rng_.OneIn(3) ? AnyMinority() : std::vector<NodeId>{});
         if (!HasFailed()) result_.failure = CheckRecovery(cluster_, result_.script);
         if (!result_.failure) {
@@ -296,7 +324,8 @@ class FuzzRun {
                                                         3, 4, 4, 4, 5, 5, 5, 7};
         sim::ClusterShape shape{.voter_count = rng_.Pick(kVoters)};
         if (features_.has_sequences()) shape.voter_count = std::clamp(shape.voter_count, 3U, 5U);
-        if (rng_.OneIn(features_.compares_sides ? 3 : 6)) shape.learner_count = 1;
+        if (rng_.OneIn(features_.strategy == Strategy::kCutOffAndCompare ? 3 : 6))
+            shape.learner_count = 1;
         if (features_.membership_change_percent > 0)
             shape.spare_count = static_cast<std::uint32_t>(rng_.In(0, 2));
         if (options_.server_count.has_value()) shape = {*options_.server_count, 0, 0};
@@ -342,7 +371,8 @@ class FuzzRun {
         }
         if (rng_.OneIn(4 * rarity)) SetRatio(kLoss, rng_.In(1, 30) * 10'000);
         if (rng_.OneIn(4)) SetRatio(kDuplicate, rng_.In(1, 30) * 10'000);
-        if (features_.delivers_late || features_.replies_late || rng_.OneIn(2))
+        if (features_.strategy == Strategy::kDeliverLate ||
+            features_.strategy == Strategy::kReplyAfterRestart || rng_.OneIn(2))
             SetSwitch(kReorder, true);
         if (rng_.OneIn(3)) SetSwitch(kBackoff, false);
         if (rng_.OneIn(2)) SetCount(kMaxEntries, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
