@@ -5,7 +5,7 @@
 set -euo pipefail
 build=$(dirname "$1")
 fail() {
-    echo "$1 See Dependencies in ARCHITECTURE.md."
+    echo "$1 See ARCHITECTURE.md."
     exit 1
 }
 

@@ -45,6 +45,8 @@ constexpr Ban kBans[] = {
     {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
     {"render/", "imported_trace", "a view asks what the cluster knows and permits, not its origin"},
     {"app/lab_tester/",   "\"app/session/",   "the tester does not depend on the open document"},
+    {"raft/verify/",    "\"raft/json_trace/", "searches run only simulated clusters"},
+    {"raft/course/",    "\"raft/json_trace/", "lessons run only simulated clusters"},
     {"app/session/",    "imgui",            "only app/shell and above use Dear ImGui"},
     {"app/session/",    "ImGui",            "only app/shell and above use Dear ImGui"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
