@@ -55,7 +55,7 @@ add_library(test_main STATIC main.cpp)
 target_link_libraries(test_main PUBLIC doctest::doctest project_options)
 target_compile_definitions(test_main PUBLIC DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 target_compile_options(test_main PRIVATE -fno-sanitize=all)
-# The golden files of screens and figures hold text positions, which depend on the fonts' releases.
+# The golden files of figures hold text positions, which depend on the fonts' releases.
 if(NOT FONT_SOURCE_Inter-Regular.ttf MATCHES "var\\.ttf$")
     target_compile_definitions(test_main PRIVATE RAFTARIUM_OTHER_FONTS)
 endif()

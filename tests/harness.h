@@ -22,8 +22,8 @@ Items NonEmpty(Items&& items) {
 }
 
 // Fails the current test case, and prints a diff, unless `actual` equals the contents of the file
-// tests/golden/`name`. Integers may differ by up to `tolerance`, except inside quotes and colors.
+// tests/golden/`name`.
 //
 // With RAFTARIUM_UPDATE_GOLDEN=1 a file that differs is rewritten. The test case still fails, so
 // that a run which compared nothing is never reported as passed.
-void CheckGolden(const std::string& name, const std::string& actual, int tolerance = 0);
+void CheckGolden(const std::string& name, const std::string& actual);

@@ -8,6 +8,7 @@
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"
+#include "tests/screen/digest.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -313,7 +314,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     const Vec2 corner{2, 2};
     window.driver.MoveTo(corner);
     window.Look();
-    const std::string slide = ScreenAsText();
+    const std::uint64_t slide = DigestOfFrame();
     REQUIRE(Window::Sees("boss"));
     window.Click(window.ServerCenter(1));
     window.Click("Crash");
@@ -333,7 +334,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.driver.MoveTo(corner);
     window.Look();
     CHECK(window.ui.in_present_mode);
-    CHECK(ScreenAsText() == slide);
+    CHECK(DigestOfFrame() == slide);
 
     // The same among the panels.
     window.Press(ImGuiKey_F);

@@ -2,9 +2,7 @@
 #include "tests/screen/frame_text.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <cstdio>
 #include <map>
 #include <utility>
 
@@ -174,74 +172,6 @@ std::string Position(const DrawnWord& word) {
            std::to_string(static_cast<int>(word.box.min.y));
 }
 
-// Builds the lines of ScreenAsText from triangles.
-class DisplayListWriter {
-  public:
-    void Add(const std::array<ImDrawVert, 3>& triangle) {
-        // Anti-aliased edges have transparent vertices, and lie around a shape that is listed.
-        const auto transparent = [](const ImDrawVert& v) { return (v.col & IM_COL32_A_MASK) == 0; };
-        if (std::ranges::any_of(triangle, transparent)) return;
-        const auto [left, right] =
-            std::minmax({triangle[0].pos.x, triangle[1].pos.x, triangle[2].pos.x});
-        const auto [top, bottom] =
-            std::minmax({triangle[0].pos.y, triangle[1].pos.y, triangle[2].pos.y});
-        const Rect box{{left, top}, {right, bottom}};
-
-        // Both triangles of a glyph begin at its upper left corner.
-        const auto glyph = glyphs_.find(KeyOf(triangle[0].uv.x, triangle[0].uv.y));
-        const bool is_glyph = glyph != glyphs_.end() && triangle[0].uv.y != triangle[2].uv.y;
-        if (is_glyph && triangle[0].pos.y != triangle[1].pos.y) return;
-
-        const float gap = left - box_.max.x;
-        const float height = std::max(box_.height(), box.height());
-        const bool same_line = gap > -height && gap < 2 * height &&
-                               std::abs(box.center().y - box_.center().y) < height;
-        if (triangle[0].col != color_ || is_glyph == text_.empty() || (is_glyph && !same_line)) {
-            Flush();
-            color_ = triangle[0].col;
-            box_ = box;
-        } else {
-            box_ = {{std::min(box_.min.x, left), std::min(box_.min.y, top)},
-                    {std::max(box_.max.x, right), std::max(box_.max.y, bottom)}};
-        }
-        if (!is_glyph) return;
-        // Spaces are not drawn; they show as a jump of the pen.
-        const ImFontGlyph& metrics = *glyph->second;
-        const float scale = box.width() / (metrics.X1 - metrics.X0);
-        const float origin = left - metrics.X0 * scale;
-        if (!text_.empty() && origin - pen_ > 1.5F) text_ += ' ';
-        pen_ = origin + metrics.AdvanceX * scale;
-        AppendUtf8(text_, metrics.Codepoint);
-    }
-
-    std::string Finish() {
-        Flush();
-        return std::move(lines_);
-    }
-
-  private:
-    void Flush() {
-        if (color_ == 0) return;
-        const auto channel = [&](int shift) { return (color_ >> shift) & 0xFFU; };
-        std::array<char, 80> line{};
-        std::snprintf(line.data(), line.size(), "%s %4ld %4ld %4ld %4ld #%02x%02x%02x%02x",
-                      text_.empty() ? "shape" : "text ", std::lround(box_.min.x),
-                      std::lround(box_.min.y), std::lround(box_.max.x), std::lround(box_.max.y),
-                      channel(IM_COL32_R_SHIFT), channel(IM_COL32_G_SHIFT),
-                      channel(IM_COL32_B_SHIFT), channel(IM_COL32_A_SHIFT));
-        lines_ += line.data() + (text_.empty() ? "" : " \"" + text_ + "\"") + "\n";
-        text_.clear();
-    }
-
-    const Glyphs glyphs_ = GlyphsOfAtlas();
-    std::string lines_{};
-    // The line that is being built; its color is 0 before the first triangle.
-    Rect box_{};
-    ImU32 color_ = 0;
-    std::string text_{};
-    float pen_ = 0;  // Where the next glyph would begin.
-};
-
 }  // namespace
 
 std::optional<render::Vec2> FindFrameText(const std::string& text) {
@@ -254,20 +184,6 @@ std::optional<render::Vec2> FindFrameText(const std::string& text) {
     }
     const std::size_t found = all.rfind(text);
     return found == all.npos ? std::nullopt : std::optional(positions[found]);
-}
-
-std::string ScreenAsText() {
-    DisplayListWriter writer;
-    for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
-        for (const ImDrawCmd& command : list->CmdBuffer) {
-            const ImDrawVert* const vertices = list->VtxBuffer.Data + command.VtxOffset;
-            const ImDrawIdx* index = list->IdxBuffer.Data + command.IdxOffset;
-            for (unsigned i = 0; i < command.ElemCount; i += 3, index += 3) {
-                writer.Add({vertices[index[0]], vertices[index[1]], vertices[index[2]]});
-            }
-        }
-    }
-    return writer.Finish();
 }
 
 FrameText ReadFrameText() {

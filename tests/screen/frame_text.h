@@ -42,11 +42,6 @@ struct FrameText {
 // are ignored, so `text` must have none.
 [[nodiscard]] std::optional<render::Vec2> FindFrameText(const std::string& text);
 
-// The same frame as text for a golden file, in drawing order. Each line has the bounding box in
-// pixels (left top right bottom) and the color, of a line of text or of consecutive shapes that
-// have the same color. It does not depend on how shapes are divided into triangles.
-[[nodiscard]] std::string ScreenAsText();
-
 // Returns the visible words that a clip rectangle cuts off sideways or at mid-height.
 [[nodiscard]] std::vector<std::string> ClippedWords(const FrameText& picture);
 // Returns the pairs of visible words that overlap within one window. Symbols may cross.

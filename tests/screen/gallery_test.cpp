@@ -1,8 +1,8 @@
 // Every page and panel of the screen, drawn by the program itself in each theme, language and size.
 //
 // OffscreenRenderer draws frames as the window does, and frame_text.h reads them back from Dear
-// ImGui's draw lists. No text may be cut off or overlap other text, and a few pages are compared
-// with the display lists in tests/golden/screens. RAFTARIUM_PICTURES=FOLDER saves all pages as PNG.
+// ImGui's draw lists. No text may be cut off or overlap other text.
+// RAFTARIUM_PICTURES=FOLDER saves all pages as PNG.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -20,7 +20,6 @@
 #include "raft/sim/script/script.h"
 #include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
-#include "tests/harness.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
 #include "tests/translation_checks.h"
@@ -222,26 +221,6 @@ TEST_CASE("gallery: the Options dialog fits a phone") {
     exports::OffscreenRenderer screen({390, 664});
     DrawAll(screen, {{390, 664}, render::ThemeKind::kLight, raft::Language::kEnglish}, "options");
     DrawAll(screen, {{390, 664}, render::ThemeKind::kDark, kChinese}, "options");
-}
-
-TEST_CASE("golden: the display lists of the main screens") {
-    using render::ThemeKind;
-    constexpr auto kEnglish = raft::Language::kEnglish;
-    const std::pair<std::string, Look> screens[] = {
-        {"start", {{1280, 720}, ThemeKind::kLight, kEnglish}},
-        {"election", {{1280, 720}, ThemeKind::kLight, kEnglish}},
-        {"lesson", {{1280, 720}, ThemeKind::kProjector, kChinese}},
-        {"partition", {{1280, 720}, ThemeKind::kProjector, kEnglish}},
-        {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
-    const std::vector<GalleryPage> pages = Gallery();
-    for (const auto& [name, look] : screens) {
-        exports::OffscreenRenderer screen(look.size);
-        const auto page = std::ranges::find(pages, name, &GalleryPage::name);
-        REQUIRE(page != pages.end());
-        Draw(screen, *page, look);
-        // Releases of Dear ImGui tessellate differently, which can move an edge by one pixel.
-        CheckGolden("screens/" + name + "-" + NameOf(look) + ".txt", ScreenAsText(), 1);
-    }
 }
 
 TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone") {

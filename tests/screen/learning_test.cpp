@@ -70,13 +70,16 @@ struct Student {
         }
         Wait(0);
     }
-    static bool Sees(std::string words) {
+    static int Count(std::string words) {
         std::string all;
         for (const DrawnWord& word : ReadFrameText().words) all += word.text;
         std::erase(all, ' ');
         std::erase(words, ' ');
-        return all.find(words) != std::string::npos;
+        int count = 0;
+        for (auto at = all.find(words); at != all.npos; at = all.find(words, at + 1)) count += 1;
+        return count;
     }
+    static bool Sees(const std::string& words) { return Count(words) > 0; }
     // Returns the start of the last occurrence of `text` (given without spaces); for a digit, the
     // first.
     static render::Vec2 PlaceOf(const std::string& text) {
@@ -427,8 +430,7 @@ TEST_CASE("learning: on a phone, the start page's tour ends with the write in al
     student.ui.Open(views::Page::kStart);
     student.Wait(150);
     REQUIRE(Student::Sees("The write has survived the crash."));
-    const std::string screen = ScreenAsText();
-    CHECK_MESSAGE(std::ranges::count(raft::SplitWords(screen), "\"x=1\"") == 5, screen);
+    CHECK(Student::Count("1 x=1") == 5);  // An entry shows its term and its command.
     CHECK_FALSE(Student::Sees("acknowledged"));
 }
 
