@@ -251,6 +251,9 @@ class StepJudge {
     // ---- The record ----
 
     void RecordInput() {
+        // Any input may restart the timer, and the option may have been shortened meanwhile.
+        const Micros timeout_at = node_.clock() + options_.election_timeout_min;
+        record_.earliest_timeout_at = std::min(record_.earliest_timeout_at, timeout_at);
         if (leads_ && input_.kind == Input::Kind::kRequest) RecordRead(input_.argument);
         if (const auto* const vote = Received<RequestVoteReply>(); vote && vote->vote_granted) {
             DecisionRecord::Peer& peer = PeerOf(message_->from);
@@ -265,7 +268,7 @@ class StepJudge {
             RecordRead(read->read_id);
         } else if (Current<AppendEntries>() || Current<InstallSnapshot>()) {
             record_.leader_heard_at = node_.clock();
-            record_.earliest_timeout_at = node_.clock() + options_.election_timeout_min;
+            record_.earliest_timeout_at = timeout_at;
             must_reset_timer_ = true;
             Require(role_ == Role::kFollower, "did not follow the leader of its term");
         }

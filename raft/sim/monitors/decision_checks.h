@@ -53,7 +53,7 @@ struct DecisionRecord {
     std::uint64_t inputs_since_audit = 0;  // See `JudgeState`.
     Micros started_at = 0;
     Micros leader_heard_at = kDistantPast;  // A lease may rely on this, so it outlasts a crash.
-    Micros earliest_timeout_at = 0;  // That time plus the minimum election timeout as it was then.
+    Micros earliest_timeout_at = 0;  // Until then, that message keeps the timer from expiring.
     Micros election_elapsed = 0;
 
     // The remaining fields are valid for one term.
