@@ -24,7 +24,7 @@ expect_skip() {
 }
 
 expect_skip app/video "identify is not installed" 1 \
-    "env \"PATH=$folder/no-tools\" $BASH tests/app/export/video_test.sh \"$program\""
+    "env \"PATH=$folder/no-tools\" $BASH tests/app/export/video/video_test.sh \"$program\""
 expect_skip app/cli/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'
 
 run_test partial 'echo "NOTE: one file was left out"'

@@ -55,7 +55,7 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
     std::map<std::string, std::string> examples;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         session::Workspace workspace = PlayedToEnd(scenario.script_text);
-        // tests/app/session/scenarios_test.cpp checks the outcome of each bug's scenario.
+        // tests/app/session/scripts/scenarios_test.cpp checks the outcome of each bug's scenario.
         if (!scenario.id.starts_with("bug-"))
             outcomes += Summary(scenario, workspace.run().cluster());
         ForEachEvent(workspace, [&](const raft::sim::Event& event) {
