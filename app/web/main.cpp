@@ -47,12 +47,12 @@ struct LaunchRequest {
     std::string downloaded_path{};  // Path of the script downloaded for a `src` link.
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
     // "embedded" (in a frame), "revisit" (see `LinkContext::is_revisit`).
-    std::string ground_truth{};
+    std::string circumstances{};
     // The result of `last_shown` before a reload. If it is empty, that of any tab applies.
     std::string last_shown{};
 
     [[nodiscard]] bool Has(const char* word) const {
-        return ground_truth.find(word) != std::string::npos;
+        return circumstances.find(word) != std::string::npos;
     }
 };
 

@@ -136,7 +136,7 @@ struct VideoOptions {
     std::optional<NumberRange> page_range{};  // If `narrated`: record only these pages.
     std::uint32_t fps = 30;
     std::string title{};
-    std::vector<VideoCaption> captions{};  // Shown instead of the situation.
+    std::vector<VideoCaption> captions{};  // Shown instead of the state's caption.
 
     bool operator==(const VideoOptions&) const = default;
 };

@@ -16,15 +16,15 @@ namespace {
 
 using ActionKind = facts::Acted::Kind;
 
-// A milestone, a minor fact or a note that the outline may include. Not a `SummaryItem`.
-struct Item : Fact {
+// A milestone, a minor fact or a note that the outline may include.
+struct OutlineFact : Fact {
     bool is_minor = false;
     bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
     bool follows_omission = false;   // Facts like it have been left out before it.
     std::vector<Bug> bugs{};         // The changed rules that take effect here.
     std::optional<Message> input{};  // The message that they acted on, if it is to be described.
 };
-using Items = std::vector<Item>;
+using OutlineFacts = std::vector<OutlineFact>;
 
 std::optional<Property> ViolatedProperty(const Fact& fact) {
     const auto* const violated = fact.As<facts::Violated>();
@@ -32,7 +32,7 @@ std::optional<Property> ViolatedProperty(const Fact& fact) {
 }
 
 // Whether `item` is one of `OutlineOptions::notes` about what was done to the cluster.
-bool IsNote(const Item& item) {
+bool IsNote(const OutlineFact& item) {
     return item.is_action() && item.is_required;
 }
 
@@ -62,14 +62,14 @@ int Importance(const Fact& fact) {
 
 // ---- Collecting ----
 
-bool IsOfInput(const Item& item, const RuleMark& mark) {
+bool IsOfInput(const OutlineFact& item, const RuleMark& mark) {
     return item.event >= mark.first_event && item.event <= mark.last_event && item.at == mark.at;
 }
 
 // Returns the item that shows the effect of the changed rule of `mark`; adds one if there is none.
-Item& ItemOf(const RuleMark& mark, Items& items) {
-    Item* before = nullptr;
-    for (Item& item : items) {
+OutlineFact& FactOfMark(const RuleMark& mark, OutlineFacts& items) {
+    OutlineFact* before = nullptr;
+    for (OutlineFact& item : items) {
         if (!IsOfInput(item, mark) || item.is_action() || item.Is<facts::Violated>()) continue;
         if (mark.event != 0 && item.event >= mark.event) return item;
         if (!IsUseOfEntries(item)) before = &item;
@@ -78,7 +78,7 @@ Item& ItemOf(const RuleMark& mark, Items& items) {
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
     // If the rule suppresses a whole input, `event` belongs to a later input, so compare times too.
-    const auto position_of = [](const Item& item) { return std::pair(item.event, item.at); };
+    const auto position_of = [](const OutlineFact& item) { return std::pair(item.event, item.at); };
     return *items.insert(
         std::ranges::upper_bound(items, std::pair(event, mark.at), {}, position_of),
         {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
@@ -88,44 +88,44 @@ Item& ItemOf(const RuleMark& mark, Items& items) {
          true});
 }
 
-void Attach(const RuleMark& mark, Items& items) {
-    const bool is_input_told = std::ranges::any_of(items, [&](const Item& item) {
+void Attach(const RuleMark& mark, OutlineFacts& items) {
+    const bool is_input_told = std::ranges::any_of(items, [&](const OutlineFact& item) {
         return IsOfInput(item, mark) && (item.Is<facts::CameLate>() || !item.bugs.empty());
     });
-    Item& item = ItemOf(mark, items);
+    OutlineFact& item = FactOfMark(mark, items);
     item.bugs.push_back(mark.bug);
     if (!is_input_told) item.input = mark.message;
 }
 
-Items Collect(const FactLog& log, const OutlineOptions& options) {
-    Items items;
+OutlineFacts Collect(const FactLog& log, const OutlineOptions& options) {
+    OutlineFacts items;
     for (const Fact& note : options.notes) items.push_back({note, false, true});
     for (const Fact& milestone : log.milestones())
         items.push_back(
             {milestone, /*is_minor=*/milestone.Is<facts::Appended, facts::Replicated>()});
     for (const Fact& minor : log.minor_facts()) items.push_back({minor, true});
-    std::erase_if(items, [&](const Item& item) {
+    std::erase_if(items, [&](const OutlineFact& item) {
         return item.event <= options.after_event && !item.is_required;
     });
-    std::ranges::stable_sort(items, {}, &Item::event);
+    std::ranges::stable_sort(items, {}, &OutlineFact::event);
     for (const RuleMark& mark : options.marks) Attach(mark, items);
     return items;
 }
 
 // ---- Selecting ----
 
-bool IsIncrement(const Item& request) {
+bool IsIncrement(const OutlineFact& request) {
     return !request.entries.empty() &&
            request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
 }
 
 // Whether `item` is a duplicated RequestVote whose candidate wins that election in `later`. The
 // duplicate takes effect only through its reply, which is not itself marked as a duplicate.
-bool RepeatsRequestOfWinner(const Item& item, const Items& later) {
+bool RepeatsRequestOfWinner(const OutlineFact& item, const OutlineFacts& later) {
     const auto* const message = item.As<facts::CameLate>();
     return message != nullptr && message->how == facts::CameLate::How::kTwice &&
            message->type == MessageType::kRequestVote &&
-           std::ranges::any_of(later, [&](const Item& other) {
+           std::ranges::any_of(later, [&](const OutlineFact& other) {
                return other.Is<facts::Elected>() && other.server() == item.peer &&
                       other.term == message->message_term;
            });
@@ -134,22 +134,23 @@ bool RepeatsRequestOfWinner(const Item& item, const Items& later) {
 class Selection {
   public:
     // REQUIRES: `items` outlives this object.
-    explicit Selection(const Items& items) : items_(items) {
+    explicit Selection(const OutlineFacts& items) : items_(items) {
         FindOutcome();
         FindEnd();
     }
 
-    [[nodiscard]] Items Selected() const {
-        Items selected;
+    [[nodiscard]] OutlineFacts Selected() const {
+        OutlineFacts selected;
         // Backwards, because a late message matters only if what it causes does.
         for (std::size_t i = end_; i-- > 0;) {
-            const Item& item = items_[i];
-            const bool is_cause = item.Is<facts::CameLate>() && outcome_ != nullptr &&
-                                  (std::ranges::count(selected, item.event, &Item::cause) > 0 ||
-                                   RepeatsRequestOfWinner(item, selected));
+            const OutlineFact& item = items_[i];
+            const bool is_cause =
+                item.Is<facts::CameLate>() && outcome_ != nullptr &&
+                (std::ranges::count(selected, item.event, &OutlineFact::cause) > 0 ||
+                 RepeatsRequestOfWinner(item, selected));
             const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
-            const bool is_needed =
-                item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
+            const bool is_needed = item.is_action() && std::ranges::count(selected, item.event,
+                                                                          &OutlineFact::needs) > 0;
             if (!is_required && IsFirstRetryOfStall(item)) {
                 selected.emplace_back(item).body =
                     facts::Noted{facts::Noted::Kind::kRule,
@@ -161,7 +162,7 @@ class Selection {
                 continue;
             }
             if (!is_required && !is_needed && !Matters(item)) continue;
-            Item& copy = selected.emplace_back(item);
+            OutlineFact& copy = selected.emplace_back(item);
             copy.is_required = is_required || HasSubject(item) || is_violation_;
             // An old leader that has not stepped down matters only if a client gets a wrong answer.
             if (item.Is<facts::Elected>() && !concerns_client_)
@@ -177,7 +178,7 @@ class Selection {
     // is the first violation, or else the first stale read, or else the first stall.
     void FindOutcome() {
         using namespace facts;
-        for (const Item& item : items_) {
+        for (const OutlineFact& item : items_) {
             if (!item.Is<Violated>()) continue;
             if (first_violation_ == nullptr) first_violation_ = &item;
             if ((ViolatedProperty(item) == Property::kStateMachineSafety ||
@@ -187,7 +188,7 @@ class Selection {
         }
         for (const auto is_outcome : std::initializer_list<bool (Fact::*)() const>{
                  &Fact::Is<Violated>, &Fact::is_stale_read, &Fact::Is<Stalled>}) {
-            for (const Item& item : items_) {
+            for (const OutlineFact& item : items_) {
                 if (!(item.*is_outcome)()) continue;
                 if (outcome_ == nullptr) outcome_ = &item;
                 if (outcome_ == &item || !outcome_->Is<Violated>())
@@ -208,7 +209,7 @@ class Selection {
     void FindEnd() {
         end_ = items_.size();
         if (outcome_ == nullptr) return;
-        const auto is_end = [&](const Item& item) {
+        const auto is_end = [&](const OutlineFact& item) {
             return &item == outcome_ || !item.bugs.empty() ||
                    (item.is_required && !item.is_action()) ||
                    (item.Is<facts::Overwritten>() && HasSubject(item));
@@ -217,7 +218,7 @@ class Selection {
     }
 
     // Whether `item` has an entry at an index that the outcome is about.
-    [[nodiscard]] bool HasSubject(const Item& item) const {
+    [[nodiscard]] bool HasSubject(const OutlineFact& item) const {
         return !item.Is<facts::Crashed>() &&
                std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
                    return (is_violation_ || !entry.content.is_noop()) &&
@@ -227,7 +228,7 @@ class Selection {
                });
     }
 
-    [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
+    [[nodiscard]] bool HasRelevantEntry(const OutlineFact& item) const {
         if (HasSubject(item)) return true;
         // Writes are irrelevant to a stall in which leaders keep changing.
         const auto* const stalled = outcome_ != nullptr ? outcome_->As<facts::Stalled>() : nullptr;
@@ -245,14 +246,14 @@ class Selection {
         return true;
     }
 
-    [[nodiscard]] bool ActionMatters(const Item& item) const {
+    [[nodiscard]] bool ActionMatters(const OutlineFact& item) const {
         // Only the requests distinguish two equal increments from one that was retried.
         if (item.Is<facts::Requested>()) return concerns_client_ && IsIncrement(item);
         return !item.Is(ActionKind::kSetting) && !item.Is(ActionKind::kTiming) &&
                !item.Is(ActionKind::kHold) && !item.Is(ActionKind::kMessageFault);
     }
 
-    [[nodiscard]] bool Matters(const Item& item) const {
+    [[nodiscard]] bool Matters(const OutlineFact& item) const {
         using namespace facts;
         if (item.is_action()) return ActionMatters(item);
         if (item.is_stale_read() || item.commits_configuration()) return true;
@@ -286,7 +287,7 @@ class Selection {
 
     // Returns `NodeId{}` if no item reports a leader of `term`.
     [[nodiscard]] NodeId WinnerOf(Term term) const {
-        for (const Item& item : items_) {
+        for (const OutlineFact& item : items_) {
             if (item.Is<facts::Elected>() && item.term == term) return item.server();
         }
         return {};
@@ -297,43 +298,45 @@ class Selection {
 
     // Whether an earlier item says the same about the same write. A client that gets no reply sends
     // its write again and again.
-    [[nodiscard]] bool IsRetry(const Item& item) const {
-        return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
-            return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
-                   earlier.servers == item.servers && !earlier.entries.empty() &&
-                   earlier.entries.back().content == item.entries.back().content;
-        });
+    [[nodiscard]] bool IsRetry(const OutlineFact& item) const {
+        return !item.entries.empty() &&
+               std::any_of(items_.data(), &item, [&](const OutlineFact& earlier) {
+                   return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
+                          earlier.servers == item.servers && !earlier.entries.empty() &&
+                          earlier.entries.back().content == item.entries.back().content;
+               });
     }
 
     // Whether `item` is the second append of a write, which explains why the picture shows it
     // twice. Only in a run with a `RuleMark` are two equal writes known to be a retry.
-    [[nodiscard]] bool IsFirstRetryOfStall(const Item& item) const {
-        const auto is_write = [](const Item& one) {
+    [[nodiscard]] bool IsFirstRetryOfStall(const OutlineFact& item) const {
+        const auto is_write = [](const OutlineFact& one) {
             return one.Is<facts::Appended>() && !one.entries.empty() &&
                    one.entries.back().content.command() != nullptr;
         };
-        const auto is_same_write = [&](const Item& earlier) {
+        const auto is_same_write = [&](const OutlineFact& earlier) {
             return is_write(earlier) && *earlier.entries.back().content.command() ==
                                             *item.entries.back().content.command();
         };
         return !is_violation_ && is_write(item) && HasRelevantEntry(item) &&
-               std::ranges::any_of(items_, [](const Item& one) { return !one.bugs.empty(); }) &&
+               std::ranges::any_of(items_,
+                                   [](const OutlineFact& one) { return !one.bugs.empty(); }) &&
                std::count_if(items_.data(), &item, is_same_write) == 1;
     }
 
     // Whether a leader steps down because of `candidacy`, before anyone wins that election.
-    [[nodiscard]] bool Deposes(const Item& candidacy) const {
-        const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
-            return item.Is<facts::SteppedDown, facts::Elected>();
-        });
+    [[nodiscard]] bool Deposes(const OutlineFact& candidacy) const {
+        const auto next = std::find_if(
+            &candidacy, items_.data() + end_,
+            [&](const OutlineFact& item) { return item.Is<facts::SteppedDown, facts::Elected>(); });
         return !is_violation_ && next != items_.data() + end_ && next->Is<facts::SteppedDown>() &&
                next->term == candidacy.term && !IsDisruption(*next);
     }
 
     // Whether a changed rule acts on the candidate between `candidacy` and its victory.
-    [[nodiscard]] bool SpansMark(const Item& candidacy) const {
+    [[nodiscard]] bool SpansMark(const OutlineFact& candidacy) const {
         bool is_marked = false;
-        for (const Item& item : std::span(&candidacy, items_.data() + end_)) {
+        for (const OutlineFact& item : std::span(&candidacy, items_.data() + end_)) {
             if (item.servers != candidacy.servers) continue;
             if (item.Is<facts::Elected>()) return is_marked && item.term == candidacy.term;
             is_marked = is_marked || !item.bugs.empty();
@@ -343,10 +346,11 @@ class Selection {
 
     // Whether another item gives the result of `candidacy`. That item must precede the next note,
     // because the note may mention the candidate's messages.
-    [[nodiscard]] bool HasResult(const Item& candidacy) const {
+    [[nodiscard]] bool HasResult(const OutlineFact& candidacy) const {
         using namespace facts;
-        const Item* const note = std::find_if(&candidacy, items_.data() + items_.size(), IsNote);
-        return std::any_of(items_.data(), note, [&](const Item& item) {
+        const OutlineFact* const note =
+            std::find_if(&candidacy, items_.data() + items_.size(), IsNote);
+        return std::any_of(items_.data(), note, [&](const OutlineFact& item) {
             return (item.Is<CannotWin>() &&
                     (item.servers == candidacy.servers || item.event > candidacy.event)) ||
                    (item.event > candidacy.event && (item.Is<Elected, VoteSplit>()));
@@ -354,16 +358,16 @@ class Selection {
     }
 
     // Only the first such vote is listed: other voters with the entry would repeat its reason.
-    [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
-        return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
+    [[nodiscard]] bool IsFirstVoteFor(const OutlineFact& vote) const {
+        return std::none_of(items_.data(), &vote, [&](const OutlineFact& earlier) {
             return earlier.Is<facts::Voted>() && earlier.term == vote.term &&
                    earlier.peer == vote.peer && HasSubject(earlier);
         });
     }
 
-    const Items& items_;
-    const Item* outcome_ = nullptr;
-    const Item* first_violation_ = nullptr;
+    const OutlineFacts& items_;
+    const OutlineFact* outcome_ = nullptr;
+    const OutlineFact* first_violation_ = nullptr;
     std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
     bool is_violation_ = false;
     bool concerns_client_ = false;  // The outcome is a wrong answer.
@@ -374,20 +378,20 @@ class Selection {
 
 // Between two faults or required items, keeps only the first few and the last of the facts of one
 // kind. One stall, or one server that cannot win, stands for all.
-void DropRepetitions(Items& items) {
+void DropRepetitions(OutlineFacts& items) {
     using namespace facts;
-    const auto is_fault = [](const Item& item) {
+    const auto is_fault = [](const OutlineFact& item) {
         return (item.is_action() && !item.Is<Requested>()) || item.is_required;
     };
-    const auto kind_of = [](const Item& item) {
+    const auto kind_of = [](const OutlineFact& item) {
         return std::tuple(item.body.index(), item.is_stale_read(), item.commits_configuration());
     };
-    Items kept;
+    OutlineFacts kept;
     std::map<std::tuple<std::size_t, bool, bool>, int> counts;
     for (auto item = items.begin(); item != items.end(); ++item) {
         if (is_fault(*item)) counts.clear();
         const int count = ++counts[kind_of(*item)];
-        const auto next = std::find_if(item + 1, items.end(), [&](const Item& later) {
+        const auto next = std::find_if(item + 1, items.end(), [&](const OutlineFact& later) {
             return kind_of(later) == kind_of(*item) || is_fault(later);
         });
         const bool is_last = next == items.end() || is_fault(*next);
@@ -404,10 +408,10 @@ void DropRepetitions(Items& items) {
 }
 
 // After the last `RuleMark`, a stalled run only repeats a cycle. Keeps a few items of that cycle.
-void ShortenStall(Items& items) {
+void ShortenStall(OutlineFacts& items) {
     constexpr std::ptrdiff_t kKeptCount = 5;
     const auto last_mark = std::find_if(items.rbegin(), items.rend(),
-                                        [](const Item& item) { return !item.bugs.empty(); });
+                                        [](const OutlineFact& item) { return !item.bugs.empty(); });
     if (last_mark == items.rend() || !items.back().Is<facts::Stalled>() ||
         last_mark - items.rbegin() <= kKeptCount + 1)
         return;
@@ -416,7 +420,7 @@ void ShortenStall(Items& items) {
 }
 
 // Whether `item` can be merged into a list ("S1 and S2 crashed") without losing information.
-bool IsListable(const Item& item) {
+bool IsListable(const OutlineFact& item) {
     const auto has_size = [](const NamedEntry& entry) {
         return entry.content.command() != nullptr && entry.content.command()->operation.size != 0;
     };
@@ -439,7 +443,7 @@ bool IsListable(const Item& item) {
 }
 
 // Adds the servers or the entries of `next` to those that `item` lists. Returns false if it cannot.
-bool Enumerate(Item& item, const Item& next) {
+bool Enumerate(OutlineFact& item, const OutlineFact& next) {
     if (item.body.index() != next.body.index() || !IsListable(item) || !IsListable(next))
         return false;
     if (!item.Is<facts::Crashed, facts::Restarted>()) {
@@ -458,7 +462,7 @@ bool Enumerate(Item& item, const Item& next) {
 }
 
 // Merges `next` into `item` if it continues it, as a restart does a crash. Returns whether it did.
-bool Absorb(Item& item, const Item& next) {
+bool Absorb(OutlineFact& item, const OutlineFact& next) {
     if (!item.bugs.empty()) return false;
     const auto* const crash = item.As<facts::Crashed>();
     if (crash != nullptr && !crash->how.graceful && next.Is<facts::Restarted>() &&
@@ -479,52 +483,54 @@ bool Absorb(Item& item, const Item& next) {
     return true;
 }
 
-bool SharesEntry(const Item& item, const Item& other) {
+bool SharesEntry(const OutlineFact& item, const OutlineFact& other) {
     return std::ranges::find_first_of(item.entries, other.entries) != item.entries.end();
 }
 
 // Returns the items of `list` between `item` and the next election.
-std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
-    const auto next = std::ranges::upper_bound(list, item.event, {}, &Item::event);
-    return {next, std::ranges::find_if(next, list.end(), &Item::Is<facts::Elected>)};
+std::span<const OutlineFact> UntilNextElection(const OutlineFacts& list, const OutlineFact& item) {
+    const auto next = std::ranges::upper_bound(list, item.event, {}, &OutlineFact::event);
+    return {next, std::ranges::find_if(next, list.end(), &OutlineFact::Is<facts::Elected>)};
 }
 
 // Whether `item`, an append or a replication, adds nothing to its leader's commit, which names the
 // replicas.
-bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
+bool IsImpliedByCommit(const OutlineFact& item, const OutlineFacts& items,
+                       const OutlineFacts& told) {
     using namespace facts;
-    const auto commits = [&](const Item& other) {
+    const auto commits = [&](const OutlineFact& other) {
         return other.Is<Committed>() &&
                other.server() == (item.Is<Replicated>() ? item.peer : item.server()) &&
                SharesEntry(item, other);
     };
     if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
     if (std::ranges::any_of(told, commits)) return true;
-    const std::span<const Item> later = UntilNextElection(items, item);
-    const auto next = std::ranges::find_if(
-        later, [](const Item& other) { return !other.Is<Replicated>() || !other.bugs.empty(); });
+    const std::span<const OutlineFact> later = UntilNextElection(items, item);
+    const auto next = std::ranges::find_if(later, [](const OutlineFact& other) {
+        return !other.Is<Replicated>() || !other.bugs.empty();
+    });
     // Keep the append of a no-op, or of one of several entries: only the append gives its index.
     return next != later.end() && commits(*next) && next->bugs.empty() && !next->is_anomaly() &&
            (item.Is<Replicated>() || (!item.is_about_noops() && next->entries.size() == 1));
 }
 
 // Whether a leader is elected after the append `item`, and its entry never reaches another log.
-bool StaysAlone(const Item& item, const Items& all) {
-    const std::span<const Item> later(std::ranges::upper_bound(all, item.event, {}, &Item::event),
-                                      all.end());
-    const auto may_spread = [&](const Item& other) {
+bool StaysAlone(const OutlineFact& item, const OutlineFacts& all) {
+    const std::span<const OutlineFact> later(
+        std::ranges::upper_bound(all, item.event, {}, &OutlineFact::event), all.end());
+    const auto may_spread = [&](const OutlineFact& other) {
         return other.Is<facts::Omitted, facts::Misplaced>() ||
                (other.Is<facts::Replicated>() && SharesEntry(item, other));
     };
-    return std::ranges::any_of(later, &Item::Is<facts::Elected>) &&
+    return std::ranges::any_of(later, &OutlineFact::Is<facts::Elected>) &&
            std::ranges::none_of(later, may_spread);
 }
 
 // Merges related items, so that one item lists all the logs that received or lost an entry.
-Items Merged(const Items& items, const Items& all) {
+OutlineFacts Merged(const OutlineFacts& items, const OutlineFacts& all) {
     using namespace facts;
-    Items merged;
-    for (const Item& item : items) {
+    OutlineFacts merged;
+    for (const OutlineFact& item : items) {
         if ((item.Is<Appended, Replicated>()) && IsImpliedByCommit(item, items, merged)) continue;
         if (!merged.empty() && Absorb(merged.back(), item)) continue;
         // The old leader may step down between two overwrites of its entry.
@@ -533,8 +539,8 @@ Items Merged(const Items& items, const Items& all) {
             std::swap(merged[merged.size() - 2], merged.back());
             continue;
         }
-        Item told = item;
-        const auto tells_loss = [&](const Item& restart) {
+        OutlineFact told = item;
+        const auto tells_loss = [&](const OutlineFact& restart) {
             return restart.needs == item.event && !IsListable(restart);
         };
         if (item.Is<Crashed>() && std::ranges::any_of(items, tells_loss)) {
@@ -550,7 +556,7 @@ Items Merged(const Items& items, const Items& all) {
 // ---- Wording ----
 
 // Returns a sentence on the message that has caused `item`; empty if `item` says enough.
-LocalizedText DescribeInput(const Message& message, const Item& item) {
+LocalizedText DescribeInput(const Message& message, const OutlineFact& item) {
     using namespace facts;
     const FormatArg from{"from", PrintServer(message.from)};
     const FormatArg to{"to", PrintServer(message.to)};
@@ -575,7 +581,7 @@ LocalizedText DescribeInput(const Message& message, const Item& item) {
 }
 
 // Whether `item` starts an election, and is marked because of how the candidate stores its vote.
-bool IsMarkOfOwnVote(const Item& item) {
+bool IsMarkOfOwnVote(const OutlineFact& item) {
     const auto* const campaign = item.As<facts::Campaigned>();
     return campaign != nullptr && !campaign->is_pre_vote &&
            std::ranges::any_of(item.bugs, [](Bug bug) {
@@ -584,7 +590,7 @@ bool IsMarkOfOwnVote(const Item& item) {
 }
 
 // Whether `item` sets up what follows it, and so belongs at the start of a step.
-bool LeadsIn(const Item& item) {
+bool LeadsIn(const OutlineFact& item) {
     using namespace facts;
     // A shrunk run has a proposal only beside its entry.
     if (item.Is<Requested>() && item.is_required) return false;
@@ -592,16 +598,16 @@ bool LeadsIn(const Item& item) {
 }
 
 // Whether `item` begins a new step. `step` has the items of the current one, and is not empty.
-bool BeginsStep(const Item& item, std::span<const Item> step) {
+bool BeginsStep(const OutlineFact& item, std::span<const OutlineFact> step) {
     using namespace facts;
     constexpr std::ptrdiff_t kSentencesMax = 4;
-    const Item& previous = step.back();
+    const OutlineFact& previous = step.back();
     // A step is identified by its last event.
     if (item.event == previous.event && !item.Is<Noted>() && !previous.Is<Noted>()) return false;
     if (!previous.bugs.empty()) return true;
     // An acknowledgement belongs to its cause, and a late message to its effect.
     if ((item.Is<Answered>() && item.is_minor) || previous.Is<CameLate>()) return false;
-    const auto has_explanation = [](const Item& one) {
+    const auto has_explanation = [](const OutlineFact& one) {
         return !DescribeFact(one).explanation.empty();
     };
     if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
@@ -615,7 +621,8 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
 }
 
 // Like `BeginsStep`, for the shorter steps of a summary; see `OutlineOptions::end_of_input`.
-bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOptions& options) {
+bool BeginsPanel(const OutlineFact& item, std::span<const OutlineFact> panel,
+                 const OutlineOptions& options) {
     const bool is_full = panel.size() >= 2 || !DescribeFact(panel.back()).explanation.empty() ||
                          !DescribeFact(item).explanation.empty();
     return (is_full || BeginsStep(item, panel)) &&
@@ -623,9 +630,9 @@ bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOpt
 }
 
 // Describes `items` in at most two sentences. The last item, which the picture shows, gets its own.
-LocalizedText TextOfPanel(std::span<const Item> items) {
+LocalizedText TextOfPanel(std::span<const OutlineFact> items) {
     LocalizedText lead;
-    for (const Item& item : items.first(items.size() - 1))
+    for (const OutlineFact& item : items.first(items.size() - 1))
         lead = JoinSentences(lead, DescribeFact(item).WithExplanation());
     const FactText last = DescribeFact(items.back());
     const auto as_one = [](const LocalizedText& text) {
@@ -635,11 +642,11 @@ LocalizedText TextOfPanel(std::span<const Item> items) {
                         : JoinSentences(as_one(lead), as_one(last.WithExplanation()));
 }
 
-SummaryStep StepOf(std::span<const Item> items, EventId first_event,
+SummaryStep StepOf(std::span<const OutlineFact> items, EventId first_event,
                    const OutlineOptions& options) {
     SummaryStep step{first_event, items.back().event, items.back().at};
     int importance = -1;
-    for (const Item& item : items) {
+    for (const OutlineFact& item : items) {
         const FactText text = DescribeFact(item);
         if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
         step.text = JoinSentences(step.text, text.WithExplanation());
@@ -662,7 +669,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event,
         step.last_event = options.end_of_input(step.last_event);
         step.text = TextOfPanel(items);
     }
-    if (std::ranges::any_of(items, &Item::follows_omission))
+    if (std::ranges::any_of(items, &OutlineFact::follows_omission))
         step.text = JoinSentences(step.text, _("Some earlier steps are omitted."));
     return step;
 }
@@ -670,8 +677,8 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event,
 }  // namespace
 
 std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& options) {
-    const Items all = Collect(log, options);
-    Items items = Merged(Selection(all).Selected(), all);
+    const OutlineFacts all = Collect(log, options);
+    OutlineFacts items = Merged(Selection(all).Selected(), all);
     ShortenStall(items);
     DropRepetitions(items);
     // Keep only the last notice of an omission, which covers the earlier ones too.
@@ -683,7 +690,7 @@ std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& opt
     std::vector<SummaryStep> steps;
     auto first = items.begin();
     for (auto item = items.begin(); item != items.end(); ++item) {
-        const std::span<const Item> step(first, item + 1);
+        const std::span<const OutlineFact> step(first, item + 1);
         if (item + 1 != items.end() && !(options.end_of_input ? BeginsPanel(item[1], step, options)
                                                               : BeginsStep(item[1], step)))
             continue;

@@ -427,7 +427,7 @@ TEST_CASE("summary: each clause, title and mark of a generated run is true") {
         CheckRun(run, random, said);
     }
     if (Scaled(kRunCount) < kRunCount) return;
-    // May not run: fewer runs do not say everything. raft/sim/oracles makes them all.
+    // May not run: fewer runs do not say everything. raft/explain/oracles makes them all.
     // A violation nearly always ends the summary before these.
     said.insert({"{a} overwrote {entries} on {servers}, although entry {index} was committed",
                  "{servers} deleted log entries"});

@@ -103,7 +103,7 @@ TEST_CASE("answered: an implicit session registration does not count") {
     Do(cluster, {"timeout S1", "run until leader S1", "register C2", "run until answered"});
 }
 
-TEST_CASE("watch: ignores earlier events, and a negated fact stays false once broken") {
+TEST_CASE("watch: ignores earlier events, and a negated predicate stays false once broken") {
     Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"run until leader", "run 200ms"});
     ConditionWatch later(ConditionOf("sent RequestVote"), cluster.last_event());
