@@ -4,6 +4,7 @@
 // gives away an answer nor lacks what a question needs.
 #include <algorithm>
 
+#include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/types/print.h"
 #include "render/course/course.h"

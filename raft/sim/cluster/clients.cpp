@@ -81,19 +81,8 @@ std::string Request::operand() const {
     return log_command != nullptr ? PrintEntryContent(log_command->operation) : "";
 }
 
-LocalizedText NameOfRequest(bool is_read, std::string_view operand) {
-    if (operand.empty()) return _("register", "a client's request to open a session");
-    const std::string text(operand);
-    return is_read ? FormatText(_("read {key}"), {{"key", text}})
-                   : FormatText(_("write {entry}"), {{"entry", text}});
-}
-
 LocalizedText Request::Name() const {
     return NameOfRequest(read_mode.has_value(), operand());
-}
-
-LocalizedText RequestEvent::Name() const {
-    return NameOfRequest(read_mode.has_value(), operand);
 }
 
 Client& Clients::ClientOf(ClientId id) {

@@ -9,6 +9,7 @@
 #include "raft/base/text.h"
 #include "raft/explain/facts/fact.h"
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::explain::step_truth_test {
 
