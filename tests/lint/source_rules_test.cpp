@@ -50,8 +50,6 @@ constexpr Ban kBans[] = {
     {"app/session/",    "imgui",            "only app/shell and above use Dear ImGui"},
     {"app/session/",    "ImGui",            "only app/shell and above use Dear ImGui"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
-    {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
-    {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},
     {"app/",    "AddCircle",   "drawing goes through render::Canvas"},
     {"",        "FIX" "ME",    "finish it before it is merged"},
 };
@@ -106,7 +104,7 @@ std::optional<std::size_t> LayerOf(std::string_view path) {
     for (std::size_t layer = 0; layer < std::size(kLayers); ++layer) {
         std::istringstream folders{std::string(kLayers[layer])};
         for (std::string folder; folders >> folder;) {
-            if (path.starts_with(folder)) return layer;
+            if (path == folder || path.starts_with(folder + "/")) return layer;
         }
     }
     return std::nullopt;
@@ -125,9 +123,13 @@ bool MayIncludeLeaf(std::string_view path) {
 std::string_view LayeringError(std::string_view path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
     if (path.starts_with("tests/") || !line.starts_with(kInclude)) return "";
-    const std::string_view header = line.substr(kInclude.size());
+    const std::string_view rest = line.substr(kInclude.size());
+    const std::string_view header = rest.substr(0, rest.find('"'));
     if (!LayerOf(path)) return "its folder is missing from kLayers";
     if (LayerOf(header) > LayerOf(path)) return "includes a folder of a higher layer";
+    if (path.starts_with("render/widgets/") && header.starts_with("raft/") &&
+        !header.starts_with("raft/base/"))
+        return "widgets use only raft/base";
     if (header.starts_with(kLeaf) && !MayIncludeLeaf(path))
         return "only the subcommands may include the lab tester";
     return "";
@@ -222,7 +224,8 @@ TEST_CASE("lint: a file includes no higher layer, and only the subcommands inclu
     CHECK(allowed("raft/explain/facts/fact.cpp", "raft/sim/history/"));
     CHECK(allowed("raft/sim/cluster/simulation.h", "raft/sim/monitors/"));
     CHECK_FALSE(allowed("raft/sim/history/history.cpp", "raft/explain/verdicts/"));
-    CHECK_FALSE(allowed("raft/sim/unlisted/file", "raft/base/"));
+    CHECK_FALSE(allowed("raft/sim/scripting/file", "raft/base/"));
+    CHECK_FALSE(allowed("render/widgets/theme.cpp", "raft/explain/events/"));
     CHECK(allowed("app/cli/test_command.cpp", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/cli/subcommands.h", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/desktop/window.cpp", "app/lab_tester/"));
