@@ -88,6 +88,17 @@ MsgId UnmetViolationText(const sim::Predicate& predicate) {
                : _("The violation has not occurred yet.");
 }
 
+MsgId UnmetAnswerText(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    if (!predicate.property_name.empty() && cluster.Holds(predicate))
+        return _(
+            "“{command}” was acknowledged before the rest of the goal was met. Reset the "
+            "task to try again.");
+    return !predicate.property_name.empty() ? _("“{command}” has not been acknowledged yet.")
+           : !predicate.replying_servers.empty()
+               ? _("No client's write has been acknowledged by {servers} yet.")
+               : _("No client request has been acknowledged in this task yet.");
+}
+
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
 MsgId UnmetPredicateText(const sim::Predicate& predicate, const sim::Cluster& cluster) {
     using enum sim::Predicate::Kind;
@@ -118,15 +129,7 @@ MsgId UnmetPredicateText(const sim::Predicate& predicate, const sim::Cluster& cl
         case kRunning:
             return UnmetCountText(predicate, cluster);
         case kAnswered:
-            if (!predicate.property_name.empty() && cluster.Holds(predicate))
-                return _(
-                    "“{command}” was acknowledged before the rest of the goal was met. Reset the "
-                    "task to try again.");
-            return !predicate.property_name.empty()
-                       ? _("“{command}” has not been acknowledged yet.")
-                   : !predicate.replying_servers.empty()
-                       ? _("No client's write has been acknowledged by {servers} yet.")
-                       : _("No client request has been acknowledged in this task yet.");
+            return UnmetAnswerText(predicate, cluster);
         case kWaiting:
             return _("No client request has been waiting long enough yet.");
         case kCommit:

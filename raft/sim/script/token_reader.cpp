@@ -1029,29 +1029,32 @@ void ReadServerPredicate(TokenReader& reader, Predicate& predicate) {
     }
 }
 
+// Reads what may follow the word "leader".
+void ReadLeaderPredicate(TokenReader& reader, Predicate& predicate) {
+    if (NextIsServer(reader)) {
+        predicate.kind = Predicate::Kind::kLeaderIs;
+        predicate.server = ReadServer(reader);
+    } else if (reader.TakeWord("holds")) {
+        ReadHeldEntry(reader, predicate);
+    } else if (reader.TakeWord("for")) {
+        predicate.kind = Predicate::Kind::kLeaderFor;
+        predicate.operand = static_cast<std::uint64_t>(ReadDuration(reader));
+    }
+}
+
 Predicate ReadPredicate(TokenReader& reader) {
     Predicate predicate;
     while (reader.TakeWord("not")) predicate.negated = !predicate.negated;
 
-    constexpr std::array kServerPredicateWords{"term", "commit", "applied", "voted",
-                                               "next", "match",  "timer"};
-    if (NextIsLeaderBefore(
-            reader, kServerPredicateWords)) {  // NOLINT(bugprone-branch-clone): precedes "leader".
+    constexpr std::array kWords{"term", "commit", "applied", "voted", "next", "match", "timer"};
+    if (NextIsLeaderBefore(reader, kWords)) {  // NOLINT(bugprone-branch-clone): precedes "leader".
         ReadServerPredicate(reader, predicate);
     } else if (reader.TakeWord("no")) {
         if (!reader.TakeWord("leader")) reader.FailExpected(_("leader", "a word to be typed"));
         predicate.kind = Predicate::Kind::kLeader;
         predicate.negated = !predicate.negated;
     } else if (reader.TakeWord("leader")) {
-        if (NextIsServer(reader)) {
-            predicate.kind = Predicate::Kind::kLeaderIs;
-            predicate.server = ReadServer(reader);
-        } else if (reader.TakeWord("holds")) {
-            ReadHeldEntry(reader, predicate);
-        } else if (reader.TakeWord("for")) {
-            predicate.kind = Predicate::Kind::kLeaderFor;
-            predicate.operand = static_cast<std::uint64_t>(ReadDuration(reader));
-        }
+        ReadLeaderPredicate(reader, predicate);
     } else if (reader.TakeWord("committed")) {
         ReadHeldEntry(reader, predicate);
         predicate.kind = Predicate::Kind::kCommitted;

@@ -674,6 +674,17 @@ class LogLayouter {
         return view_.cluster.violations().empty() ? 0 : 2 * scene_.font_size;
     }
 
+    // Puts the blocks that stand for folded entries at the start of the `available` width.
+    void PlaceFoldedBlocks(float available) {
+        constexpr float kWidthPerBlock = 4.5F;  // In block widths, for each folded block.
+        const float block_width = scene_.font_size * kFoldedBlockWidth;
+        const float block_count =
+            Clamp(std::floor(available / block_width / kWidthPerBlock), 1.0F, 3.0F);
+        scene_.fold_block_count = static_cast<std::size_t>(block_count);
+        scene_.fold_width = block_count * block_width + scene_.font_size;
+        scene_.row.top_left.x += scene_.fold_width;
+    }
+
     // Without a grid, widens the columns until they fill the width or are much wider than high. If
     // they do not fit, the oldest are folded.
     void LayOutScrollingColumns() {
@@ -682,7 +693,6 @@ class LogLayouter {
         constexpr float kShowAllPitchMin = 15;
         constexpr float kShowAllPitch = 22;
         constexpr float kFoldedColumnsMin = 5;  // Of a grid; they too come before the margin.
-        constexpr float kWidthPerBlock = 4.5F;  // In block widths, for each folded block.
         constexpr float kGridPitch = 1.5F;      // In cell heights.
         constexpr float kHeightPerPitchMax = 1.6F;
         const bool has_grid = !style_.stretches_entries;
@@ -708,12 +718,7 @@ class LogLayouter {
         // The terms of a draw-only cluster may decrease, which folding does not support.
         if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
             !view_.cluster.is_draw_only()) {
-            const float block_width = scene_.font_size * kFoldedBlockWidth;
-            const float block_count =
-                Clamp(std::floor(available / block_width / kWidthPerBlock), 1.0F, 3.0F);
-            scene_.fold_block_count = static_cast<std::size_t>(block_count);
-            scene_.fold_width = block_count * block_width + scene_.font_size;
-            row.top_left.x += scene_.fold_width;
+            PlaceFoldedBlocks(available);
             available = std::max(available - scene_.fold_width, 1.0F);
         }
         // A grid fills the width. The margin overlaps its empty slots until the logs reach them.

@@ -594,7 +594,7 @@ TEST_CASE("outline: each sentence about a random run is true") {
         INFO("seed ", seed);
         auditor.states = StatesOfRandomRun(seed);
         INFO("changed rules: ", BugNames(auditor.states.back().options(), " "));
-        FactLog fact_log(/*keeps_details=*/true);
+        FactLog fact_log(/*keeps_minor_facts=*/true);
         for (const Cluster& state : auditor.states) {
             for (const Event& event : state.events()) fact_log.Add(event);
         }
