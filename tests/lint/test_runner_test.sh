@@ -20,7 +20,8 @@ fake() {
 }
 fake third_party/environment 'dependencies=apt conda='
 for script in third_party/{configure,emscripten,install} app/web/build; do fake "$script" :; done
-fake bin/cmake '[ "$4" = build.ninja ] || echo "${2#build/}: ${*:4};" >>calls'
+fake third_party/build 'echo "$1: ${*:2};" >>calls'
+fake bin/cmake :
 fake bin/ctest "[[ \$* != *--show-only* ]] || exec '$(command -v ctest)' \"\$@\"
 echo \"\$RAFTARIUM_TEST_FILES\" >files
 [ ! -e fails ]"

@@ -13,7 +13,7 @@ require wine x86_64-w64-mingw32-g++-posix
 if [ -z "${RAFTARIUM_WINDOWS:-}" ]; then
     third_party/windows
     third_party/configure ci-windows
-    cmake --build build/ci-windows --target raftarium
+    third_party/build ci-windows raftarium
     bytes=$(stat -c %s "$windows")
     echo "raftarium.exe has $bytes bytes."
 fi

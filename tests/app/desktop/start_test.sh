@@ -7,7 +7,7 @@ set -uo pipefail
 unset DISPLAY WAYLAND_DISPLAY
 mkdir -p "$folder"/{app,third_party,build/release,bin}
 cp app/run "$folder/app/run"
-cp third_party/environment "$folder/third_party"
+cp third_party/{build,environment} "$folder/third_party"
 ln -s "$program" "$folder/build/release/raftarium"
 printf '#!/bin/sh\n' | tee "$folder"/third_party/{configure,install} "$folder/bin/cmake" >"$folder/bin/none"
 chmod +x "$folder"/third_party/{configure,install} "$folder/bin/cmake"
