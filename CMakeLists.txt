@@ -16,8 +16,8 @@ set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to enable, as -fsanitize= tak
 if(NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
-# Headers and templates dominate the compile time, so a library is compiled as one unit, or as two
-# if only part of it is optimized.
+# Headers and templates dominate the compile time, so a library is compiled as one unit, unless
+# it is very large or only part of it is optimized.
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several source files as one unit")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit; 0 means a whole library")
 # -O3 takes much longer to compile.
@@ -128,6 +128,19 @@ function(raftarium_library name)
     endif()
 endfunction()
 
+# Compiles the sources that TARGET has so far as COUNT units instead of one. That takes more CPU
+# time, but the units need less memory and can be compiled in parallel.
+function(raftarium_split target count)
+    if(NOT CMAKE_UNITY_BUILD_BATCH_SIZE EQUAL 0)
+        return()
+    endif()
+    get_target_property(sources ${target} SOURCES)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
+    list(LENGTH sources source_count)
+    math(EXPR batch_size "(${source_count} + ${count} - 1) / ${count}")
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${batch_size})
+endfunction()
+
 # Each folder may use only those above it.
 add_subdirectory(raft/base)
 add_subdirectory(raft/protocol)
@@ -149,6 +162,9 @@ add_subdirectory(app/lab_tester)
 add_subdirectory(app/cli)
 add_subdirectory(app/desktop)
 add_subdirectory(app/packaging)
+
+raftarium_split(render_views 3)
+raftarium_split(app 3)
 
 # Hot sources cannot share this, because a precompiled header fits one optimization level.
 if(RAFTARIUM_QUICK_BUILD)
