@@ -15,8 +15,8 @@ find_package(benchmark QUIET)
 set(needs_file ${CMAKE_BINARY_DIR}/test_needs.txt)
 file(WRITE ${needs_file} "")
 
-# Adds a test that runs COMMAND in the root of the source tree. LEVEL is quick, lint, slow or full.
-# NEEDS lists what tests/run must provide first:
+# Adds a test that runs COMMAND in the root of the source tree. LEVEL is quick, unit, lint, slow or
+# full. NEEDS lists what tests/run must provide first:
 #   target:NAME   a target of this build
 #   asan:NAME     a target of the build with sanitizers
 #   web:NAME      a target of the web build
@@ -30,7 +30,7 @@ function(raftarium_test name)
         SKIP_RETURN_CODE 77 ENVIRONMENT "${test_environment}")
     if(test_LEVEL STREQUAL "lint")
         list(APPEND test_NEEDS install:lint)
-    elseif(NOT test_LEVEL STREQUAL "quick" AND NOT WIN32)
+    elseif(test_LEVEL MATCHES "slow|full" AND NOT WIN32)
         list(APPEND test_NEEDS install:tests)
     endif()
     foreach(need ${test_NEEDS})
@@ -65,15 +65,12 @@ add_library(history_helpers STATIC raft/sim/history_helpers.cpp raft/sim/state_t
 target_link_libraries(history_helpers PUBLIC raft_verify test_main)
 target_compile_options(history_helpers PRIVATE -fno-sanitize=all)
 
-# All that the quick tests need, for a build without tests/run.
-add_custom_target(quick_tests)
-add_dependencies(quick_tests raftarium)
 # The test programs that also run under sanitizers.
 add_custom_target(core_tests)
 
-# Adds the program NAME_tests, from all test sources in FOLDER, and links it with LIBRARIES. CORE
-# adds it to `core_tests`.
-function(raftarium_test_program name folder)
+# Adds the program NAME_tests, from all test sources in FOLDER, and links it with LIBRARIES. `level`
+# is quick or unit. CORE adds it to `core_tests`.
+function(raftarium_test_program name folder level)
     cmake_parse_arguments(program "CORE" "" "LIBRARIES" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
     list(FILTER sources EXCLUDE REGEX "(locate_text|monkey|frame_text|history_helpers|state_text)\\.cpp$")
@@ -83,7 +80,6 @@ function(raftarium_test_program name folder)
         target_link_libraries(${name}_tests PRIVATE windows_resources)
     endif()
     set(labels ${folder})
-    add_dependencies(quick_tests ${name}_tests)
     if(program_CORE)
         list(APPEND labels core)
         add_dependencies(core_tests ${name}_tests)
@@ -92,7 +88,7 @@ function(raftarium_test_program name folder)
             target_compile_options(${name}_tests PRIVATE -fno-sanitize=all)
         endif()
     endif()
-    raftarium_test(${folder} COMMAND ${name}_tests LEVEL quick LABELS ${labels} TIMEOUT 1800
+    raftarium_test(${folder} COMMAND ${name}_tests LEVEL ${level} LABELS ${labels} TIMEOUT 1800
         NEEDS target:${name}_tests)
     # Other systems leave out some tests, and the sanitizers some seeds.
     if(LINUX AND NOT RAFTARIUM_SANITIZE)
@@ -100,22 +96,22 @@ function(raftarium_test_program name folder)
     endif()
 endfunction()
 
-raftarium_test_program(base raft/base CORE LIBRARIES raft_base)
-raftarium_test_program(protocol raft/protocol CORE LIBRARIES raft_protocol)
-raftarium_test_program(sim raft/sim CORE LIBRARIES history_helpers)
-raftarium_test_program(explain raft/explain CORE LIBRARIES history_helpers)
-raftarium_test_program(verify raft/verify CORE LIBRARIES raft_verify)
-raftarium_test_program(course raft/course CORE LIBRARIES raft_course)
-raftarium_test_program(json_trace raft/json_trace CORE LIBRARIES raft_json_trace)
-raftarium_test_program(regression regressions CORE LIBRARIES raft_course)
-raftarium_test_program(paper paper LIBRARIES raft_course)
-raftarium_test_program(render render LIBRARIES frame_text app)
-raftarium_test_program(app app LIBRARIES frame_text app)
+raftarium_test_program(base raft/base quick CORE LIBRARIES raft_base)
+raftarium_test_program(protocol raft/protocol quick CORE LIBRARIES raft_protocol)
+raftarium_test_program(sim raft/sim unit CORE LIBRARIES history_helpers)
+raftarium_test_program(explain raft/explain unit CORE LIBRARIES history_helpers)
+raftarium_test_program(verify raft/verify quick CORE LIBRARIES raft_verify)
+raftarium_test_program(course raft/course unit CORE LIBRARIES raft_course)
+raftarium_test_program(json_trace raft/json_trace unit CORE LIBRARIES raft_json_trace)
+raftarium_test_program(regression regressions quick CORE LIBRARIES raft_course)
+raftarium_test_program(paper paper quick LIBRARIES raft_course)
+raftarium_test_program(render render unit LIBRARIES frame_text app)
+raftarium_test_program(app app unit LIBRARIES frame_text app)
 add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
-raftarium_test_program(screen screen LIBRARIES frame_text app)
-raftarium_test_program(lint lint LIBRARIES raft_base)
+raftarium_test_program(screen screen unit LIBRARIES frame_text app)
+raftarium_test_program(lint lint quick LIBRARIES raft_base)
 
-# The quick tests make fewer random runs in the slowest test programs.
+# These levels make fewer random runs in the slowest test programs.
 foreach(name sim explain verify course json_trace)
     set_property(TEST raft/${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
     set(level full)
@@ -158,7 +154,7 @@ endforeach()
 
 # Sets `level` to the level of the script's test NAME.
 function(raftarium_script_level name)
-    if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|output|server_names)$"
+    if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|layers|output|server_names)$"
        OR name MATCHES "^lint/(project_layout|absent_texts)$")
         set(level quick)  # These take seconds, and need only a shell.
     elseif(name MATCHES "^lint/(clang_tidy|format|links|shellcheck|translations)$")

@@ -50,7 +50,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: third_party/install && third_party/configure release -DRAFTARIUM_TESTS=OFF -DRAFTARIUM_WERROR=ON
       - run: app/run
-      - run: CI=false tests/run  # The golden files that need Debian 12's fonts are skipped.
+      - run: CI=false tests/run --unit  # The golden files that need Debian 12's fonts are skipped.
 
   macos:
     runs-on: macos-latest
@@ -61,7 +61,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2  # tests/run creates environment.yml with it.
         with:
           init-shell: none
-      - run: CI=false tests/run  # The golden files that need Debian 12's fonts are skipped.
+      - run: CI=false tests/run --unit  # The golden files that need Debian 12's fonts are skipped.
       - name: Install the bundle and test it without the build's libraries
         run: |
           build/third_party/conda/bin/cmake --install build/release --prefix "$RUNNER_TEMP"

@@ -50,11 +50,13 @@ expect "ci: raftarium; web: page; 0" .ci/run slow -R chromium
 
 expect "release: base_tests; 0" tests/run tests/web tests/raft/base
 grep -q "Left out without --slow: web/chromium" output || { cat output && status=1; }
-expect 0 tests/run -N
-mv output quick_tests
+expect "release: base_tests lint_tests paper_tests protocol_tests raftarium regression_tests verify_tests; 0" tests/run
+grep -q "tests/run --full" output || { cat output && status=1; }
+expect 0 tests/run --unit -N
+mv output unit_tests
 for whole in tests ./tests/; do
     expect 0 tests/run -N $whole tests/raft/base
-    diff quick_tests output || status=1
+    diff unit_tests output || status=1
 done
 
 expect 2 tests/run -R no-such-test
@@ -63,8 +65,11 @@ expect 2 tests/run tests/harness.h
 expect 2 tests/run --dev render
 expect 2 tests/run tests/render -R screen
 
+# The stages of .ci/run leave out no test of the level --all.
+for stage in lint unit slow; do .ci/run $stage -N; done | sort | diff - <(tests/run --all -N | sort) || status=1
+
 # A failure of the first stage is reported before any of our code is compiled.
 touch fails
 expect "ci: glad; 1" .ci/run
-grep -q "Not run: quick slow" output || { cat output && status=1; }
+grep -q "Not run: unit slow" output || { cat output && status=1; }
 exit $status

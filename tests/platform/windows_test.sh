@@ -2,7 +2,7 @@
 # Cross-compiles the Windows program, and checks it under Wine: its DLLs, the smoke test,
 # and that every built-in scenario gives the same events as on Linux.
 #
-# `tests/run --windows` runs the unit tests for Windows as well.
+# `tests/run --windows --unit` runs the unit tests for Windows as well.
 set -euo pipefail
 . tests/skip.sh
 linux=$1

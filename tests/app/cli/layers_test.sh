@@ -1,0 +1,58 @@
+#!/bin/bash
+# Tests every layer once through the real program, so that the quick tests need not compile the
+# large unit tests: all lessons and scenarios, a figure, a screenshot, slides and a saved run.
+set -uo pipefail
+. tests/app/program.sh
+failover=$PWD/tests/paper/demos/failover.raft
+scenarios=("$PWD"/assets/scenarios/*.raft)
+cd "$folder" || exit 1
+
+# contains FILE TEXT
+contains() { grep -qaF -- "$2" "$1" || fail "$1 lacks \"$2\""; }
+
+# ---- Lessons and scenarios ----
+
+# The exit status tells whether each `expect` of the script has held.
+for path in "${scenarios[@]}"; do
+    name=$(basename "$path" .raft)
+    "$program" run "$name" --rounds --lang en >captions.en || fail "$name fails"
+    "$program" run "$name" --rounds --lang zh >captions.zh || fail "$name fails in Chinese"
+    ! cmp -s captions.en captions.zh || fail "$name has no captions, or no Chinese ones"
+done
+printf 'run until leader\nexpect no leader\n' | "$program" run - >/dev/null 2>&1
+[ $? = 1 ] || fail "a false expectation does not fail"
+
+# ---- A figure ----
+
+"$program" render "$failover" --summary -o figure.svg >/dev/null || fail "no figure"
+for title in 'S1 commits x=1' 'S2 wins term 2' 'S2 commits y=2' 'S1 catches up'; do
+    contains figure.svg ") $title</text>"
+done
+
+# ---- A screenshot ----
+
+# screenshot SCRIPT TIME FILE
+screenshot() { "$program" render "$1" --at "$2" --size 1024x768 -o "$3" >/dev/null || fail "no $3"; }
+screenshot "$failover" crash:1-1ms before.png
+screenshot "$failover" crash:1+1ms after.png
+[ "$(od -An -tx1 -j16 -N8 after.png | tr -d ' \n')" = 0000040000000300 ] || fail "after.png is not 1024x768"
+! cmp -s before.png after.png || fail "the screenshot does not show the crash"
+
+# ---- Slides ----
+
+for lecture in lecture-1 lecture-2; do
+    "$program" slides $lecture -o $lecture.pdf >said || fail "$lecture has no slides"
+    grep -qE ': [1-9][0-9] slides$' said || fail "$lecture is too short: $(cat said)"
+    contains $lecture.pdf %%EOF
+done
+
+# ---- A saved run ----
+
+# The saved script gives each action a fixed time, and must replay the run up to its last panel.
+"$program" render "$failover" --summary -o saved.raft >/dev/null || fail "the run was not saved"
+"$program" run saved.raft >replayed || fail "the saved run fails"
+contains replayed 'S1 restarted'
+grep ' ms  ' replayed >events
+"$program" run "$failover" | head -n "$(wc -l <events)" >original
+diff original events || fail "the saved run differs from the original"
+exit $((failures > 0))
