@@ -4,6 +4,7 @@
 // or I/O error. `explore` exits with 3 if it is undecided.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -16,6 +17,9 @@
 
 namespace app::cli {
 
+// What draws the window. The automatic choice is software if OpenGL is only emulated.
+enum class Renderer : std::uint8_t { kAuto, kOpenGl, kSoftware };
+
 // Options of `raftarium [FILE]`, which opens the window. Unset ones come from the user's settings
 // or have a default.
 struct WindowOptions {
@@ -23,6 +27,7 @@ struct WindowOptions {
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
     std::optional<exports::PixelSize> size{};
+    Renderer renderer = Renderer::kAuto;
 };
 
 // Opens the window, and returns the exit status once it is closed. app/desktop provides it.

@@ -64,6 +64,12 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     args.Add("--seed", SeedSyntax(), start.seed, _("Random seed (default: the script's own)"));
     args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
     args.Add("--theme", ThemeSyntax(), options.theme, _("Color theme"));
+    args.Add("--renderer",
+             ChoiceSyntax<Renderer>({{"auto", Renderer::kAuto},
+                                     {"opengl", Renderer::kOpenGl},
+                                     {"software", Renderer::kSoftware}}),
+             options.renderer,
+             _("What draws the window (default: auto, which is software if there is no GPU)"));
     // app/run relies on subcommands rejecting this flag.
     args.Add("--version", print_version, _("Print the version"));
     if (auto early_exit = args.Parse(kWindowUsage)) return *early_exit;

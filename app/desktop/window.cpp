@@ -18,6 +18,7 @@
 
 #include "app/cli/subcommands.h"
 #include "app/desktop/monitors.h"
+#include "app/desktop/software_renderer.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/images/image.h"
 #include "app/export/video/window_recorder.h"
@@ -145,6 +146,15 @@ Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui)
     // compositor prevents tearing, and `TimeUntilFrame` sets the pace.
     glfwSwapInterval(IsWayland() ? 0 : 1);
     return window;
+}
+
+// Returns the renderer for the window whose context is current, as `shell::Gui` takes it.
+shell::SoftwareRenderer ChooseRenderer(cli::Renderer choice) {
+    const std::string driver = reinterpret_cast<const char*>(glGetString(GL_RENDERER));
+    const bool uses_software =
+        choice == cli::Renderer::kAuto ? IsEmulatedGpu(driver) : choice == cli::Renderer::kSoftware;
+    LogDebug((uses_software ? "drawing in software; OpenGL is " : "drawing with ") + driver);
+    return uses_software ? MakeSoftwareRenderer() : nullptr;
 }
 
 // On some systems window coordinates are pixels, and the program must apply the content scale.
@@ -365,8 +375,9 @@ int KeyInLayout(int key, int scancode) {
 // context is current between calls.
 class ProjectorWindow {
   public:
-    ProjectorWindow(GLFWwindow* main_window, shell::MainLoop& loop, views::UiState& ui)
-        : main_window_(main_window), loop_(loop), ui_(ui) {}
+    ProjectorWindow(GLFWwindow* main_window, shell::MainLoop& loop, views::UiState& ui,
+                    cli::Renderer renderer)
+        : main_window_(main_window), loop_(loop), ui_(ui), renderer_(renderer) {}
     ~ProjectorWindow() { Close(); }
     ProjectorWindow(const ProjectorWindow&) = delete;
     ProjectorWindow& operator=(const ProjectorWindow&) = delete;
@@ -439,7 +450,7 @@ class ProjectorWindow {
         loop_.Wake();
         glfwMakeContextCurrent(window_);
         glfwSwapInterval(0);  // Waiting for both monitors would halve the frame rate.
-        const bool ok = projector_.emplace().gui().ok();
+        const bool ok = projector_.emplace(ChooseRenderer(renderer_)).gui().ok();
         glfwMakeContextCurrent(main_window_);
         return ok;
     }
@@ -463,6 +474,7 @@ class ProjectorWindow {
     GLFWwindow* main_window_;
     shell::MainLoop& loop_;
     views::UiState& ui_;
+    cli::Renderer renderer_;
     GLFWwindow* window_ = nullptr;
     std::optional<shell::Projector> projector_{};  // Set while the window is open.
     bool fills_monitor_ = false;
@@ -567,9 +579,9 @@ shell::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder
 
 void RunLoop(GLFWwindow* window, shell::MainLoop& loop, session::Workspace& workspace,
              views::UiState& ui, session::SettingsFile& settings, exports::WindowRecorder& recorder,
-             const TerminationSignals& signals, WindowPlacer& placer) {
+             const TerminationSignals& signals, WindowPlacer& placer, cli::Renderer renderer) {
     bool has_had_size = false;
-    ProjectorWindow projector(window, loop, ui);
+    ProjectorWindow projector(window, loop, ui, renderer);
     ScriptReloader reloader(workspace, ui);
     glfwSetWindowUserPointer(window, &loop);
     while (!workspace.quit_requested() && !signals.received()) {
@@ -653,7 +665,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     const auto window = OpenWindow(options, ui);
     if (!window.ok()) return fail(window.error());
     GLFWwindow* const glfw_window = window.value().get();
-    shell::Gui gui(shell::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale);
+    shell::Gui gui(shell::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale,
+                   ChooseRenderer(options.renderer));
     ListenForInput(glfw_window);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
@@ -666,7 +679,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     shell::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
                          PlatformOf(glfw_window, recorder));
     WindowPlacer placer(glfw_window, ui, options.size.has_value());
-    RunLoop(glfw_window, loop, workspace.value(), ui, settings, recorder, signals, placer);
+    RunLoop(glfw_window, loop, workspace.value(), ui, settings, recorder, signals, placer,
+            options.renderer);
     ImGui_ImplGlfw_Shutdown();
     return 0;
 }

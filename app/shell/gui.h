@@ -21,7 +21,7 @@ void SetFallbackGlyphs(MergeGlyphs merge);
 // serif fonts, for figures. REQUIRES: a current ImGui context.
 [[nodiscard]] render::UiFonts LoadFonts(float scale, bool serif = false);
 
-// Draws ImGui's current draw data without OpenGL, as an image of `width` by `height` pixels, and
+// Draws ImGui's current draw data on the CPU, as an image of `width` by `height` pixels, and
 // answers ImGui's texture requests. The textures have one alpha byte per pixel.
 using SoftwareRenderer = std::function<void(int width, int height)>;
 
@@ -68,7 +68,7 @@ class Gui {
 };
 
 // Returns the pixels of the OpenGL framebuffer as red, green, blue and alpha bytes, bottom row
-// first. REQUIRES: a `Gui` that draws with OpenGL exists.
+// first. REQUIRES: the window's OpenGL context is current.
 [[nodiscard]] std::vector<std::uint8_t> ReadFramebuffer(int width, int height);
 
 }  // namespace app::shell

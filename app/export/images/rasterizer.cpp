@@ -243,7 +243,7 @@ Rasterizer::Rasterizer(PixelSize size)
       tile_columns_((size.width + kTileSize - 1) / kTileSize),
       tile_rows_((size.height + kTileSize - 1) / kTileSize) {}
 
-void Rasterizer::Draw(const ImDrawData& data) {
+void Rasterizer::Draw(const ImDrawData& data, const ImDrawCmd* end) {
     // Allocated here, because many tests run frames without looking at pixels.
     image_.pixels.resize(image_.IndexOf(0, image_.size.height));
     triangles_.clear();
@@ -251,6 +251,7 @@ void Rasterizer::Draw(const ImDrawData& data) {
         static_cast<std::size_t>(tile_columns_) * static_cast<std::size_t>(tile_rows_), 0);
     vertices_.resize(static_cast<std::size_t>(data.TotalVtxCount));
     Vertex* next = vertices_.data();
+    bool is_past_end = false;
     for (const ImDrawList* list : data.CmdLists) {
         const Vertex* const first = next;
         for (ImDrawVert vertex : list->VtxBuffer) {
@@ -259,7 +260,9 @@ void Rasterizer::Draw(const ImDrawData& data) {
                        FirstRowFrom(vertex.pos.y, 0, image_.size.height), HashVertex(vertex)};
         }
         for (const ImDrawCmd& command : list->CmdBuffer) {
-            if (command.UserCallback == nullptr) Collect(data, *list, command, first);
+            if (&command == end) is_past_end = true;
+            if (!is_past_end && command.UserCallback == nullptr)
+                Collect(data, *list, command, first);
         }
     }
     FindDamage();

@@ -30,9 +30,10 @@ class Rasterizer {
     explicit Rasterizer(PixelSize size);
 
     // Updates the image to show `data`. Its `DisplayPos` is the top left corner of the image, and
-    // its `FramebufferScale` is the number of pixels per unit.
+    // its `FramebufferScale` is the number of pixels per unit. If `end` is one of its commands,
+    // only those before it are drawn. No callback is called.
     // REQUIRES: the textures are as `AcknowledgeTextures` leaves them.
-    void Draw(const ImDrawData& data);
+    void Draw(const ImDrawData& data, const ImDrawCmd* end = nullptr);
 
     [[nodiscard]] const Image& image() const { return image_; }
     // The disjoint regions that the last `Draw` redrew, from top to bottom; the whole image after
