@@ -94,7 +94,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         # False positives: on `"text" + std::string` (GCC bug 105651) and on copies of std::variant.
         -Wno-restrict -Wno-maybe-uninitialized
         # In kilobytes. By default GCC spends a tenth of its time on garbage collection.
-        --param=ggc-min-heapsize=1000000)
+        --param=ggc-min-heapsize=600000)
 endif()
 if(RAFTARIUM_WERROR)
     target_compile_options(project_options INTERFACE -Werror)

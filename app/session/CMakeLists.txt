@@ -1,7 +1,7 @@
 # Scripts, runs, autosaves and links, shared by the desktop and the web app.
 #
 # The folders above this one add their sources to the same library. They include the same large
-# headers, so compiling them as one unit takes a third less time.
+# headers, so compiling them together takes less time.
 raftarium_library(app
     scripts/assets.cpp
     scripts/input_files.cpp

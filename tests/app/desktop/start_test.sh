@@ -20,6 +20,21 @@ done
 "$folder/app/run" leader-crash >"$folder/said" 2>&1
 grep -q "Rendering images of leader-crash" "$folder/said" || fail "a scenario: $(cat "$folder/said")"
 
+# The number of compilers on eight cores, for some amounts of available memory.
+printf '#!/bin/sh\necho 8\n' >"$folder/bin/nproc"
+printf '#!/bin/sh\nexec %s "$1" "%s"\n' "$(command -v awk)" "$folder/meminfo" >"$folder/bin/awk"
+printf '#!/bin/sh\necho "$@"\n' >"$folder/bin/cmake"
+chmod +x "$folder"/bin/{nproc,awk}
+while read -r available_mb jobs; do
+    printf 'MemTotal: 64000000 kB\nMemAvailable: %s000 kB\n' "$available_mb" >"$folder/meminfo"
+    CMAKE_BUILD_PARALLEL_LEVEL='' "$folder/app/run" --version >"$folder/said" 2>&1
+    grep -q -- "--parallel $jobs " "$folder/said" || fail "with $available_mb MB: $(cat "$folder/said")"
+done <<END
+500 1
+6000 3
+32000 8
+END
+
 # A build that is silent for a while, and then fails.
 printf '#!/bin/sh\necho "[3/9] Building"; sleep 12; echo "error: planted"; exit 1\n' >"$folder/bin/cmake"
 ! "$folder/app/run" --version >"$folder/said" 2>&1 || fail "the program ran after a failed build"
