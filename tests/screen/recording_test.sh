@@ -18,7 +18,8 @@ shot() { import -window "$(xdotool search --onlyvisible --name 'Raftarium$' | he
 difference() { compare -metric AE -fuzz 35% "$1" "$2" null: 2>&1; }
 for format in gif mp4; do
     if [ $format = gif ]; then
-        program=../without-ffmpeg open_window ../short.raft
+        # This half also covers the renderer that is used with a GPU.
+        program=../without-ffmpeg open_window --renderer opengl ../short.raft
     else
         kill_window
         open_window --new ../short.raft

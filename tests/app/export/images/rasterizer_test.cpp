@@ -117,6 +117,25 @@ TEST_CASE("rasterizer: shapes and clip rectangles follow the origin and scale of
     CHECK(image.pixels[image.IndexOf(39, 29)] == 0xFFFFFF);
 }
 
+TEST_CASE("rasterizer: a frame can be drawn up to a command, and then completed") {
+    exports::HeadlessImgui imgui({100, 70}, false);
+    imgui.Frame([] {
+        ImGui::GetBackgroundDrawList()->AddRectFilled({0, 0}, {10, 10}, IM_COL32_WHITE);
+        ImDrawList& list = *ImGui::GetForegroundDrawList();
+        list.AddCallback([](const ImDrawList*, const ImDrawCmd*) {}, nullptr);
+        list.AddRectFilled({50, 50}, {70, 60}, IM_COL32_WHITE);
+    });
+    const ImDrawData& data = *ImGui::GetDrawData();
+    const ImDrawCmd& callback = data.CmdLists.back()->CmdBuffer.front();
+    REQUIRE(callback.UserCallback != nullptr);
+
+    exports::Rasterizer rasterizer({100, 70});
+    rasterizer.Draw(data, &callback);
+    CHECK(std::ranges::count(rasterizer.image().pixels, 0xFFFFFF) == 10 * 10);
+    rasterizer.Draw(data);
+    CHECK(std::ranges::count(rasterizer.image().pixels, 0xFFFFFF) == 10 * 10 + 20 * 10);
+}
+
 TEST_CASE("rasterizer: a new glyph in the font atlas redraws only its own tiles") {
     Drawing drawing;
     for (const char* const text : {"a", "a", "b"}) {
