@@ -13,10 +13,8 @@ main_window() { xdotool search --onlyvisible --name 'Raftarium$'; }
 projector() { xdotool search --onlyvisible --name '^Raftarium: projector$'; }
 # is_still WINDOW FILE : the window shows the same for a second. Leaves the picture in FILE.
 is_still() {
-    local before
-    before=$(import -silent -window "$1" -format '%#' info:)
-    sleep 1
-    import -silent -window "$1" "$2" && [ "$(identify -format '%#' "$2")" = "$before" ]
+    import -silent -window "$1" "$folder/before.png" && sleep 1 && import -silent -window "$1" "$2" &&
+        compare -metric AE "$folder/before.png" "$2" null:
 }
 # keep_picture NAME WINDOW
 keep_picture() { wait_for "a still picture of $1" is_still "$2" "$folder/$renderer-$1.png"; }
@@ -50,4 +48,4 @@ for name in slide resized zoomed projector; do
     echo "The pictures \"$name\" differ in $different pixels."
     [ "$different" -lt 100 ] || fail "the renderers disagree"
 done
-! cmp -s <(convert "$folder/auto-resized.png" ppm:) <(convert "$folder/auto-zoomed.png" ppm:) || fail "no zoom"
+! compare -metric AE "$folder"/auto-{resized,zoomed}.png null: 2>/dev/null || fail "the magnifier changed nothing"
