@@ -5,9 +5,12 @@
 #include <glad/gl.h>
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/rasterizer.h"
@@ -51,25 +54,37 @@ class SoftwareFramebuffer {
     void Resize(exports::PixelSize size) {
         rasterizer_.emplace(size);
         glBindTexture(GL_TEXTURE_2D, texture_);
-        // Without an alpha channel, the window is opaque.
-        glTexImage2D(GL_TEXTURE_2D, 0, GL_RGB8, size.width, size.height, 0, kFormat, kType,
+        // With GL_RGBA, Mesa stores the texture in this layout. With GL_RGBA8 it does not, and each
+        // copy to the window runs a shader: see findings/mesa-sized-texture-slows-blit.sh.
+        glTexImage2D(GL_TEXTURE_2D, 0, GL_RGBA, size.width, size.height, 0, kFormat, kType,
                      nullptr);
         glBindFramebuffer(GL_READ_FRAMEBUFFER, framebuffer_);
         glFramebufferTexture2D(GL_READ_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_TEXTURE_2D, texture_,
                                0);
-        glPixelStorei(GL_UNPACK_ROW_LENGTH, size.width);
+    }
+
+    void CopyToTexture(const exports::PixelRect& rect) const {
+        // The image's alpha is 0, which some compositors would show as transparent.
+        const auto make_opaque = [](exports::Rgb color) { return color | 0xFF000000U; };
+        const exports::Image& image = rasterizer_->image();
+        const int width = rect.right - rect.left;
+        const int height = rect.bottom - rect.top;
+        std::vector<std::uint32_t> pixels(static_cast<std::size_t>(width) *
+                                          static_cast<std::size_t>(height));
+        std::uint32_t* next = pixels.data();
+        for (int y = rect.top; y < rect.bottom; ++y) {
+            const exports::Rgb* const row = &image.pixels[image.IndexOf(rect.left, y)];
+            next = std::transform(row, row + width, next, make_opaque);
+        }
+        glTexSubImage2D(GL_TEXTURE_2D, 0, rect.left, rect.top, width, height, kFormat, kType,
+                        pixels.data());
     }
 
     void CopyToWindow() const {
-        const exports::Image& image = rasterizer_->image();
-        for (const exports::PixelRect& rect : rasterizer_->damaged_rects()) {
-            glTexSubImage2D(GL_TEXTURE_2D, 0, rect.left, rect.top, rect.right - rect.left,
-                            rect.bottom - rect.top, kFormat, kType,
-                            &image.pixels[image.IndexOf(rect.left, rect.top)]);
-        }
+        for (const exports::PixelRect& rect : rasterizer_->damaged_rects()) CopyToTexture(rect);
         // All of the window is copied, because its contents are undefined after a swap. OpenGL
         // counts its rows from the bottom.
-        const auto [width, height] = image.size;
+        const auto [width, height] = rasterizer_->image().size;
         glBindFramebuffer(GL_READ_FRAMEBUFFER, framebuffer_);
         glBlitFramebuffer(0, 0, width, height, 0, height, width, 0, GL_COLOR_BUFFER_BIT,
                           GL_NEAREST);
