@@ -11,6 +11,15 @@ readonly seconds=6
 
 # ---- The cases. Each opens a window, and may leave a job that sends input to it. ----
 
+# Moves the pointer from side to side. Its last move fails, because the X server is gone.
+sway_pointer() {
+    while :; do
+        for step in 4 -4; do
+            for _ in $(seq 30); do xdotool mousemove_relative -- $step 0 sleep 0.016; done
+        done
+    done 2>/dev/null
+}
+
 start_page() { open_window; }
 
 # A busy sandbox, so that Play does not run out of events.
@@ -24,11 +33,7 @@ drag() {
     open_sandbox
     say space
     xdotool mousemove 430 200 sleep 0.5 mousedown 1
-    while :; do
-        for step in 4 -4; do
-            for _ in $(seq 30); do xdotool mousemove_relative -- $step 0 sleep 0.016; done
-        done
-    done &
+    sway_pointer &
 }
 
 # Under the pointer's zoom, each move of the pointer moves the whole picture.
@@ -36,11 +41,7 @@ full_repaint() {
     size=1920x1080
     open_sandbox
     palette Magnifier
-    while :; do
-        for step in 4 -4; do
-            for _ in $(seq 30); do xdotool mousemove_relative -- $step 0 sleep 0.016; done
-        done
-    done &
+    sway_pointer &
 }
 
 # ---- The measurement ----
