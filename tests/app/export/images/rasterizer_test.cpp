@@ -127,7 +127,7 @@ TEST_CASE("rasterizer: a frame can be drawn up to a command, and then completed"
     });
     const ImDrawData& data = *ImGui::GetDrawData();
     const ImDrawCmd& callback = data.CmdLists.back()->CmdBuffer.front();
-    REQUIRE(callback.UserCallback != nullptr);
+    REQUIRE((callback.UserCallback != nullptr));  // doctest cannot print a function pointer.
 
     exports::Rasterizer rasterizer({100, 70});
     rasterizer.Draw(data, &callback);
