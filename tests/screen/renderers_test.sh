@@ -11,6 +11,7 @@ export RAFTARIUM_LOG=debug
 
 main_window() { xdotool search --onlyvisible --name 'Raftarium$'; }
 projector() { xdotool search --onlyvisible --name '^Raftarium: projector$'; }
+has_no_projector() { ! projector; }
 # is_still WINDOW FILE : the window shows the same for a second. Leaves the picture in FILE.
 is_still() {
     import -silent -window "$1" "$folder/before.png" && sleep 1 && import -silent -window "$1" "$2" &&
@@ -35,7 +36,10 @@ for renderer in auto opengl; do
     say Escape v
     wait_for "the projector's window" projector
     keep_picture projector "$(projector)"
-    kill_window
+    close_window "$(projector)"
+    wait_for "the projector's window to close" has_no_projector
+    kill "$window"
+    wait "$window" || fail "with --renderer $renderer, the program ended with exit code $?"
 
     expected=$([ $renderer = auto ] && echo 2 || echo 0)
     [ "$(grep -c 'drawing in software' "$folder/err")" = "$expected" ] ||
@@ -43,9 +47,6 @@ for renderer in auto opengl; do
 done
 
 for name in slide resized zoomed projector; do
-    [ "$(identify -format '%k' "$folder/auto-$name.png")" -gt 100 ] || fail "the picture \"$name\" is blank"
-    different=$(compare -metric AE -fuzz 10% "$folder"/{auto,opengl}-$name.png null: 2>&1)
-    echo "The pictures \"$name\" differ in $different pixels."
-    [ "$different" -lt 100 ] || fail "the renderers disagree"
+    check_same_picture "$folder"/{auto,opengl}-$name.png
 done
 ! compare -metric AE "$folder"/auto-{resized,zoomed}.png null: 2>/dev/null || fail "the magnifier changed nothing"

@@ -58,14 +58,24 @@ swap() {
 wtype "${keymap[@]}" -s 900000 &
 server+=" $!"
 
-# start_on OUTPUT
+# start_on OUTPUT [OPTION...]
 start_on() {
     swaymsg -q focus output "$1"
-    WAYLAND_DEBUG=client "$program" "$folder/talk.raft" 2>"$folder/protocol" &
+    WAYLAND_DEBUG=client "$program" "${@:2}" "$folder/talk.raft" 2>"$folder/protocol" &
     window=$!
     wait_for "the window" shows "^$1 0 talk.raft"
 }
 write_talk
+
+for renderer in software opengl; do
+    start_on $laptop --renderer $renderer
+    wait_for "a still slide" is_still
+    grim -o $laptop "$folder/$renderer.png"
+    kill "$window"
+    wait "$window" || fail "with --renderer $renderer, the program ended with exit code $?"
+    rm -rf "$folder/state" "$settings"
+done
+check_same_picture "$folder"/{software,opengl}.png
 
 # The program cannot know that it has opened on the projector.
 start_on $projector

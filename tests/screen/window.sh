@@ -67,6 +67,16 @@ wait_for() {
     done
     fail "waited in vain for $what"
 }
+# check_same_picture FILE FILE : two renderers agree, except for a few pixels at the edges of shapes.
+# The tolerance is below the difference between white and the page's background, and the limit is
+# below the area of one of the rasterizer's tiles.
+check_same_picture() {
+    local different
+    [ "$(identify -format '%k' "$1")" -gt 100 ] || fail "${1##*/} is blank"
+    different=$(compare -metric AE -fuzz 3% "$1" "$2" null: 2>&1)
+    echo "${1##*/} and ${2##*/} differ in $different pixels."
+    [ "$different" -lt 250 ] || fail "the renderers disagree"
+}
 # open_window ARGUMENT... : starts the program; its process is $window.
 # shellcheck disable=SC2120  # Some tests pass no arguments.
 open_window() {
