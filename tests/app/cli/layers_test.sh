@@ -31,12 +31,17 @@ done
 
 # ---- A screenshot ----
 
-# screenshot SCRIPT TIME FILE
-screenshot() { "$program" render "$1" --at "$2" --size 1024x768 -o "$3" >/dev/null || fail "no $3"; }
-screenshot "$failover" crash:1-1ms before.png
-screenshot "$failover" crash:1+1ms after.png
-[ "$(od -An -tx1 -j16 -N8 after.png | tr -d ' \n')" = 0000040000000300 ] || fail "after.png is not 1024x768"
-! cmp -s before.png after.png || fail "the screenshot does not show the crash"
+# screenshot SERVER FILE : shows a cluster in which SERVER has crashed.
+screenshot() {
+    printf 'cluster 3\ncrash %s\nrun 10ms\n' "$1" >crash.raft
+    "$program" render crash.raft --at 10ms --size 1024x768 -o "$2" >/dev/null || fail "no $2"
+}
+screenshot S1 first.png
+screenshot S1 again.png
+screenshot S2 other.png
+[ "$(od -An -tx1 -j16 -N8 first.png | tr -d ' \n')" = 0000040000000300 ] || fail "first.png is not 1024x768"
+cmp -s first.png again.png || fail "two screenshots of one run differ"
+! cmp -s first.png other.png || fail "the screenshot does not depend on which server has crashed"
 
 # ---- Slides ----
 
