@@ -76,6 +76,7 @@ class SoftwareFramebuffer {
             const exports::Rgb* const row = &image.pixels[image.IndexOf(rect.left, y)];
             next = std::transform(row, row + width, next, make_opaque);
         }
+        glBindTexture(GL_TEXTURE_2D, texture_);
         glTexSubImage2D(GL_TEXTURE_2D, 0, rect.left, rect.top, width, height, kFormat, kType,
                         pixels.data());
     }

@@ -13,8 +13,8 @@ namespace app::desktop {
 // Returns a renderer that draws with `exports::Rasterizer`, and uses OpenGL only to copy the result
 // to the window's framebuffer. An emulated GPU would shade every pixel of every frame, whereas the
 // rasterizer redraws only those that have changed.
-// REQUIRES: one OpenGL context is current now and in each call. It frees the renderer's objects
-// when it is destroyed.
+// REQUIRES: the same OpenGL context is current now and in each call. The renderer's texture and
+// framebuffer live as long as that context.
 [[nodiscard]] shell::SoftwareRenderer MakeSoftwareRenderer();
 
 }  // namespace app::desktop

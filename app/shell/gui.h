@@ -43,7 +43,7 @@ class ImguiContextScope {
 class Gui {
   public:
     // Draws with `software_renderer`, or with OpenGL if that is empty.
-    // REQUIRES: for OpenGL, a 3.3 core context is current, and its functions are loaded.
+    // REQUIRES: if the renderer calls OpenGL, a 3.3 core context is current and has been loaded.
     explicit Gui(float scale, SoftwareRenderer software_renderer = {});
     ~Gui();
     Gui(const Gui&) = delete;

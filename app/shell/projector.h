@@ -16,7 +16,7 @@ namespace app::shell {
 // The contents of the projector's window. See `MainLoop::DrawProjector`.
 class Projector {
   public:
-    // See `Gui`. With OpenGL, the context of that window must be current whenever this object is
+    // See `Gui`. If that window has an OpenGL context, it must be current whenever this object is
     // created, drawn or destroyed.
     explicit Projector(SoftwareRenderer software_renderer = {})
         : gui_(1, std::move(software_renderer)) {}
