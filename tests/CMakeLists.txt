@@ -111,7 +111,7 @@ add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen unit LIBRARIES frame_text app)
 raftarium_test_program(lint lint quick LIBRARIES raft_base)
 
-# These levels make fewer random runs in the slowest test programs.
+# The levels quick and unit make fewer random runs in the slowest test programs.
 foreach(name sim explain verify course json_trace)
     set_property(TEST raft/${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
     set(level full)

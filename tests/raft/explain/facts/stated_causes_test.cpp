@@ -981,7 +981,7 @@ TEST_CASE("stated causes: every cause of a stall or a milestone in a random run 
                    " " + kind.pattern;
     }
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
-    // May not run: these counts need more seeds than the quick tests have.
+    // May not run: these counts need more seeds than `tests/run --unit` uses.
     if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
 }
 
@@ -1039,7 +1039,7 @@ TEST_CASE("situation: every sentence is true of the state, in random runs") {
         seen_count += counts[kind.pattern] > 0 ? 1U : 0U;
     }
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
-    // May not run: this count needs more seeds than the quick tests have.
+    // May not run: this count needs more seeds than `tests/run --unit` uses.
     if (count >= 300) CHECK_MESSAGE(4 * seen_count > 3 * std::size(kSituations), summary);
 }
 

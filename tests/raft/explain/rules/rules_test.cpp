@@ -732,7 +732,7 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
         stale.commands.push_back({.at = 0, .command = line.command});
     RunChecker(reached).Replay(stale);
     CHECK(reached.at(static_cast<std::size_t>(kStaleLeader)) > 0);
-    // May not run: these counts need more seeds than the quick tests have.
+    // May not run: these counts need more seeds than `tests/run --unit` uses.
     if (runs < 1000) return;
     for (const RuleHandler& handler : RuleHandlers()) {
         for (const RuleSpec& rule : RulesOf(handler, /*pipelining=*/false)) {
