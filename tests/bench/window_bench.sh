@@ -64,7 +64,7 @@ int XShmPutImage(void* display, long window, void* gc, void* image, int x, int y
 }
 END
     LD_PRELOAD=$folder/count.so $1
-    sample() { echo "$(awk '{ print $14 + $15 }' /proc/$window/stat) $(grep -c '^frame$' "$folder/err")"; }
+    sample() { echo "$(awk '{ print $14 + $15 }' "/proc/$window/stat") $(grep -c '^frame$' "$folder/err")"; }
     before=$(sample)
     sleep $seconds
     echo "$before $(sample)" | awk -v ticks="$(getconf CLK_TCK)" -v seconds=$seconds \
