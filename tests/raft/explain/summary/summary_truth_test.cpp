@@ -61,6 +61,8 @@ class Auditor {
                 states_.push_back(history.cluster());
             history.ClearEvents();
         } while (history.cluster().last_event() < end && history.StepEvent());
+        // The passing of time after the last step can emit an event too: the report of a stall.
+        if (!history.cluster().events().empty()) states_.push_back(history.cluster());
     }
 
     [[nodiscard]] EventId AnyPosition(Rng& random) const {
@@ -82,7 +84,7 @@ class Auditor {
             CheckOmissions(step);
             previous = step.last_event;
         }
-        if (after_event == 0 && !states_[StateAfter(last_event)].violations().empty())
+        if (after_event == 0 && !states_.at(StateAfter(last_event)).violations().empty())
             CHECK_MESSAGE(HasSubstring(story, "violated"), "NO VIOLATION: " << story);
     }
 
