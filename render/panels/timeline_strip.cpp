@@ -16,6 +16,7 @@
 #include "raft/explain/facts/fact_log.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
 #include "render/panels/panels.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/parts/lanes.h"
