@@ -191,12 +191,16 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     while (stop_reason != Stop::kFinished && stop_reason != Stop::kProblem && FlushStdout()) {
         // Run in slices, so that a long run streams its output and buffers few events.
         stop_reason = runner.RunSlice(history, /*stop_at_narration=*/true);
-        // The output for a table is then a script, without the events of its `given` commands.
-        if (prints_story && history.now() == 0) history.ClearEvents();
-        emit(TakeEventsAsText(history, options));
         const std::size_t next_line = runner.next_line_index(history);
-        if (stop_reason == Stop::kAboutToJump && !history.cluster().is_draw_only() &&
-            script.lines[next_line].command.Is<raft::sim::MakeCluster>())
+        const bool ends_cluster = stop_reason == Stop::kAboutToJump &&
+                                  script.lines[next_line].command.Is<raft::sim::MakeCluster>();
+        // A cluster that never ran has nothing to report. The output for a table is a script,
+        // without the events of its `given` commands.
+        if ((ends_cluster && !history.cluster().simulation().has_begun) ||
+            (prints_story && history.now() == 0))
+            history.ClearEvents();
+        emit(TakeEventsAsText(history, options));
+        if (ends_cluster && !history.cluster().is_draw_only())
             AddVerdicts(history.cluster(), options, verdicts);
         if (stop_reason != Stop::kJumped && stop_reason != Stop::kNarrated) continue;
         const auto& command = script.lines[next_line - 1].command;

@@ -55,9 +55,10 @@ std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History&
         const sim::EventId last = std::min(seen + kSliceEvents, last_event);
         for (const sim::Event& event : history.Events(history.branch(), seen + 1, last)) {
             log.Add(event);
-            // These are no milestones, but they explain what follows.
+            // These are no milestones, but they explain what follows. At time 0, they only stage
+            // the run, such as by choosing its first leader.
             const auto* const done = std::get_if<sim::CommandEvent>(&event.body);
-            if (done != nullptr &&
+            if (done != nullptr && event.at > 0 &&
                 done->command.Is<sim::FireTimeout, sim::SendHeartbeats, sim::Hold, sim::Release>())
                 sentences[event.id] = {raft::explain::DescribeAction(done->command).text,
                                        done->command.Is<sim::FireTimeout>()};

@@ -1404,8 +1404,7 @@ LocalizedText LessonRunner::WhyTaskForbids(const sim::Command& command) const {
         return FormatText(_("This task must be solved without “{word}”."),
                           {{"word", *forbidden_word}});
     const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
-    if (!page.option_buttons.empty() && is_action && !in_solution &&
-        spec.effect != sim::CommandEffect::kSetting)
+    if (!page.option_buttons.empty() && is_action && !in_solution && !command.type().is_setting)
         return _("This task must be solved by changing a setting.");
     return {};
 }

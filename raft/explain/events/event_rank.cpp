@@ -91,9 +91,7 @@ struct Ranker {
         return event.step == RequestStep::kAnswered ? 7 : 6;
     }
     int operator()(const CommandEvent& event) const {
-        // The program releases timers just after the user's action, which must stay in focus.
-        const bool is_setup = event.command.type().is_setting && enclosing_event.at == 0;
-        return event.command.stages_timers() || is_setup ? 0 : 1;
+        return IsPreparation(event.command, enclosing_event.at) ? 0 : 1;
     }
     int operator()(const AppliedEvent& event) const { return event.skipped() ? 5 : 0; }
     int operator()(const LifecycleEvent& /*event*/) const { return 9; }

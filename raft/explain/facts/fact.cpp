@@ -8,6 +8,7 @@
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace raft::explain {
 
@@ -15,7 +16,7 @@ namespace {
 
 facts::Acted::Kind KindOfAction(const Command& command) {
     using Kind = facts::Acted::Kind;
-    if (command.type().is_setting) return Kind::kSetting;
+    if (command.Is<SetOption>()) return Kind::kSetting;
     if (command.Is<Drop, Duplicate>()) return Kind::kMessageFault;
     if (command.Is<Cut, Partition, Isolate>()) return Kind::kCut;
     const auto* const heal = command.As<Heal>();

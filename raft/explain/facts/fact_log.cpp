@@ -234,7 +234,7 @@ void FactLog::AddCommand(const Event& event, const CommandEvent& body) {
     undescribed_command_ = 0;
     const Command& command = body.command;
     const AsMilestone listing = DescribeAction(command).as_milestone;
-    if (listing == AsMilestone::kOmitted || (command.type().is_setting && event.at == 0))
+    if (listing == AsMilestone::kOmitted || IsPreparation(command, event.at))
         return AddSetup(event, command);
     const auto* const cut = command.As<Cut>();
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
@@ -265,7 +265,7 @@ void FactLog::AddSetup(const Event& event, const Command& command) {
     } else if (holds_some) {
         WriteMinorFact(FactAt(event, facts::Acted{facts::Acted::Kind::kHold, command}));
     } else if (DescribeAction(command).as_milestone != AsMilestone::kOmitted) {
-        WriteMinorFact(FactAt(event, facts::Acted{facts::Acted::Kind::kSetting, command}));
+        WriteMinorFact(PlainFact(event));
     }
 }
 

@@ -380,8 +380,8 @@ Status Simulation::Do(const Command& command) {
     stepping_by_stages = stepping_by_stages && servers.NextServerWithWork() != nullptr;
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
-    // The UI releases all timers right after a user's action, which must remain the latest step.
-    const bool is_input = KindOf(command) <= CommandKind::kSilentAction && !command.stages_timers();
+    const bool is_input =
+        KindOf(command) <= CommandKind::kSilentAction && !IsPreparation(command, now);
     // The text of a question or a task would otherwise become a part of the next input.
     const bool is_text = KindOf(command) == CommandKind::kLesson && last_event != previous_event;
     if (status.ok() && (is_input || is_text)) {

@@ -360,7 +360,6 @@ static Arguments LatencyArguments(SetLinkLatency& command) {
 constexpr CommandSpec kLatencyCommand{
     .keyword = "latency",
     .category = CommandCategory::kFaults,
-    .effect = CommandEffect::kSetting,
     .summary = _("Sets the latency of one link, in both directions."),
     .example = "latency S1 S2 20ms..40ms",
     .forms = {Form<LatencyArguments>()},
@@ -382,7 +381,6 @@ static Arguments LossArguments(SetLinkLoss& command) {
 constexpr CommandSpec kLossCommand{
     .keyword = "loss",
     .category = CommandCategory::kFaults,
-    .effect = CommandEffect::kSetting,
     .summary = _("Sets the message loss rate of one link, in both directions."),
     .example = "loss S1 S2 10%",
     .forms = {Form<LossArguments>()},
@@ -410,7 +408,6 @@ static Arguments BandwidthArguments(SetLinkBandwidth& command) {
 constexpr CommandSpec kBandwidthCommand{
     .keyword = "bandwidth",
     .category = CommandCategory::kFaults,
-    .effect = CommandEffect::kSetting,
     .summary = _("Sets the bandwidth of one link, in both directions."),
     .example = "bandwidth S1 S2 2MB/s",
     .details = _(
@@ -443,7 +440,6 @@ static Arguments ClockArguments(SetClockRate& command) {
 constexpr CommandSpec kClockCommand{
     .keyword = "clock",
     .category = CommandCategory::kFaults,
-    .effect = CommandEffect::kSetting,
     .summary = _("Sets the rate of a server's clock, to simulate clock drift."),
     .example = "clock S2 1.5",
     .details = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
@@ -469,7 +465,6 @@ static Arguments FsyncArguments(SetServerFsync& command) {
 constexpr CommandSpec kFsyncCommand{
     .keyword = "fsync",
     .category = CommandCategory::kFaults,
-    .effect = CommandEffect::kSetting,
     .summary = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
     .details = _("A write in progress takes at most the new latency from now."),

@@ -108,6 +108,7 @@ struct SetLinkLatency {
     Range latency{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLatency&) const = default;
 };
@@ -119,6 +120,7 @@ struct SetLinkLoss {
     PartsPerMillion loss_rate = 0;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLoss&) const = default;
 };
@@ -131,6 +133,7 @@ struct SetLinkBandwidth {
     Bandwidth bandwidth = 0;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkBandwidth&) const = default;
 };
@@ -141,6 +144,7 @@ struct SetClockRate {
     PartsPerMillion clock_rate = kRatioOne;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetClockRate&) const = default;
 };
@@ -151,6 +155,7 @@ struct SetServerFsync {
     Range duration{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetServerFsync&) const = default;
 };

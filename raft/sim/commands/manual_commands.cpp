@@ -89,7 +89,6 @@ static Arguments TimerArguments(SetFixedTimeout& timer) {
 constexpr CommandSpec kTimerCommand{
     .keyword = "timer",
     .category = CommandCategory::kManualControl,
-    .effect = CommandEffect::kSetting,
     .summary = _(
         "Fixes a server's election timeout without resetting its timer; \"random\" reverts this."),
     .example = "timer S1 12ms",

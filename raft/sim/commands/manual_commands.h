@@ -30,6 +30,7 @@ struct SetFixedTimeout {
     std::optional<Micros> timeout{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
     bool operator==(const SetFixedTimeout&) const = default;
 };

@@ -8,6 +8,7 @@
 #include "raft/base/check.h"
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/time_commands.h"
 #include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/history/history_queries.h"
@@ -78,8 +79,10 @@ bool Counts(const EventSummary& summary, StepUnit unit) {
     }
 }
 
+// Whether `command` belongs to the initial state if nothing has happened before it.
 bool SetsUp(const Command& command) {
     if (EffectOf(command) == CommandEffect::kFigureStyle) return true;
+    if (IsPreparation(command, 0) || command.Is<SetBug>()) return true;
     return CommandSpecOf(command).category == CommandCategory::kSetUp && !command.Is<Observation>();
 }
 

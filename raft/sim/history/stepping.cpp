@@ -13,7 +13,7 @@ namespace raft::sim {
 bool BeginsRound(const Cluster& cluster, const Command& command) {
     if (const auto* const say = command.As<Say>()) return !say->text.english().empty();
     if (command.Is<Question, Task>()) return true;
-    return KindOf(command) == CommandKind::kAction && !command.stages_timers() &&
+    return KindOf(command) == CommandKind::kAction && !IsPreparation(command, cluster.now()) &&
            !cluster.imported_trace();
 }
 

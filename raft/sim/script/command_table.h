@@ -35,7 +35,6 @@ enum class CommandCategory : std::uint8_t {
 // The order matters: effects from `kPageDetail` on change only what is displayed.
 enum class CommandEffect : std::uint8_t {
     kOther,
-    kSetting,      // Changes an option of the cluster, a server or a link.
     kRequest,      // A request of a client or an operator, which takes time to complete.
     kJump,         // Moves to another position in the history.
     kNarration,    // A narrated script stops after it.

@@ -11,6 +11,7 @@
 
 #include "raft/protocol/types.h"
 #include "raft/sim/types/status.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 
@@ -37,9 +38,9 @@ enum class CommandKind : std::uint8_t {
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     static constexpr bool kAllowedInDrawing;  optional: may modify a state that is only drawn
-//     static constexpr bool kIsSetting;       optional: the command is `set`
-//     bool stages_timers() const;             optional: holds or releases all servers' timers
-//     bool operator==(...) const;
+//     static constexpr bool kIsSetting;       optional: sets an option of the cluster, a server or
+//     a link bool stages_timers() const;             optional: holds or releases all servers'
+//     timers bool operator==(...) const;
 //
 // Its syntax is an argument list in the command table; see raft/sim/script/arguments.h.
 //
@@ -167,6 +168,11 @@ Status NameLeader(const Simulation& sim, Command& command);
 // Whether `command` is an action: a command that changes the course of the run.
 [[nodiscard]] inline bool IsAction(const Command& command) {
     return KindOf(command) <= CommandKind::kNewCluster;
+}
+// Whether `command`, executed at time `now`, only prepares what follows, and so is no step of the
+// run: a setting at time 0, or a hold or release of all timers, which the window adds to an action.
+[[nodiscard]] inline bool IsPreparation(const Command& command, Micros now) {
+    return command.stages_timers() || (command.type().is_setting && now == 0);
 }
 
 }  // namespace raft::sim

@@ -24,6 +24,17 @@ has '^--- back at 10'
 has '^--- new cluster$'
 has '^    S3 crashed'
 
+# What a script sets before anything happens is the initial state.
+rounds 'cluster 3;break vote-for-all;latency S1 S2 3ms;given S1 log [1];clock S1 2;timer S2 9ms;run 9ms'
+has '^1\. 9.0 ms'
+rounds 'cluster 3;crash S3;loss S1 S2 1%;fsync S1 1ms;timer S2 9ms;run 9ms'
+has '^2\. 9.0 ms'
+for script in 'cluster 3' $'seed 2\ncluster 3'; do
+    "$program" run - --json <<<"$script" >"$folder/out"
+    has '"server":"S3"'
+    ! grep -q '"server":"S[45]"' "$folder/out" || fail "\"$script\" has events of S4 or S5"
+done
+
 rounds 'cluster 2;run 600s;expect leader S1;expect leader S2'
 [ $? = 1 ] || fail "an expectation beyond the list was not checked"
 has '^--- only the first 10,\?000 rounds'

@@ -216,9 +216,10 @@ TEST_CASE("video: a plain run stops only at its actions and its summary's steps,
     CAPTURE(all);
     for (const raft::explain::SummaryStep& step : steps)
         CHECK(all.find(step.text.english()) != all.npos);
-    for (const char* const action : {"S1's election", "partition", "S4's election", "C2", "healed"})
+    for (const char* const action : {"partition", "S4's election", "C2", "healed"})
         CHECK(all.find(action) != all.npos);
-    CHECK(CaptionsOf(shots).size() <= steps.size() + 5 + 1);  // And the situation at the end.
+    CHECK(all.find("S1's election") == all.npos);  // The choice of the first leader is setup.
+    CHECK(CaptionsOf(shots).size() <= steps.size() + 4 + 1);  // And the situation at the end.
 }
 
 TEST_CASE("video: each cluster and each branch has its actions told, but none after it is undone") {

@@ -772,7 +772,8 @@ TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, e
         "cluster 3\ntimeout S1\nput x 0\nrun 100ms\nset inflight 0\nput x 1\nrun 100ms\n"
         "set inflight 1\n");
     const auto find = [&](EventId id) {
-        return &cluster.events().at(id - cluster.events().front().id);
+        const EventId first = cluster.events().front().id;
+        return id < first ? nullptr : &cluster.events().at(id - first);
     };
     std::set<std::pair<Rule, bool>> seen;
     for (const Event& event : cluster.events()) {
