@@ -61,10 +61,10 @@ struct LogColumns {
     // Without a legend: from the first entry to the states, in each panel that is wide enough.
     float state_offset = 0;
     std::vector<float> margin_below{};
-    // Without a legend: the entries that are folded last, and the sides of each partition, by which
-    // the rows are grouped.
+    // Without a legend: the entries that are folded last, and the sides of the first partition, by
+    // which the servers of all rings are seated.
     std::set<raft::Index> key_indexes{};
-    std::vector<std::vector<std::size_t>> partitions{};
+    std::vector<std::size_t> seating_sides{};
 };
 
 // Where a server, log entry or message was drawn, so that annotations can point at it.

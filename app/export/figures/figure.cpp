@@ -140,8 +140,9 @@ using Runs = std::vector<std::unique_ptr<session::Run>>;
 // Returns a run of `script` at each of `times`.
 Result<Runs> RunsAt(const session::LoadedScript& script,
                     const std::vector<session::TimeSpec>& times) {
-    raft::sim::HistoryLimits limits;
-    limits.max_bytes /= std::max<std::size_t>(times.size(), 1);
+    const raft::sim::HistoryLimits limits = LimitsForOneOf(std::max<std::size_t>(times.size(), 1));
+    // Copies of one run share its logs and its checkpoints, and have only their own event index.
+    const raft::sim::HistoryLimits limits_of_copy{.max_summaries = limits.max_summaries};
     // A run cannot seek back to a cluster that its script has replaced.
     const bool has_one_cluster =
         std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
@@ -151,7 +152,7 @@ Result<Runs> RunsAt(const session::LoadedScript& script,
     for (const session::TimeSpec& time : times) {
         const bool seeks_back = has_one_cluster && !time.is_absolute();
         if (seeks_back && !finished) {
-            finished.emplace(script, limits);
+            finished.emplace(script, limits_of_copy);
             finished->document().FinishScript();
         }
         session::Run& run = *runs.emplace_back(
@@ -229,6 +230,25 @@ std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& l
 
 // ---- Alt text ----
 
+// Returns " 1 1 4". A long log is folded, like its picture, into its last terms: " … 3×120 4×80".
+std::string TermsInLog(const raft::Log& log) {
+    constexpr std::size_t kWordsMax = 16;
+    const bool folds = log.last_index() - log.base().index > kWordsMax;
+    const auto term_at = [&](raft::Index index) {
+        return raft::sim::IsHole(log.At(index)) ? "_" : std::to_string(log.At(index).term);
+    };
+    std::string text;
+    raft::Index last = log.last_index();
+    for (std::size_t words = 0; last >= log.first_index() && words < kWordsMax; ++words) {
+        raft::Index first = last;
+        while (folds && first > log.first_index() && term_at(first - 1) == term_at(last)) --first;
+        const std::string count = first < last ? "×" + std::to_string(last - first + 1) : "";
+        text.insert(0, " " + term_at(last) + count);
+        last = first - 1;
+    }
+    return last > 0 ? " …" + text : text;
+}
+
 // "S1: 1 1 4; S2: 1"
 std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSettings& settings,
                         raft::Language language) {
@@ -238,11 +258,7 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSe
         const raft::Log& log = server.node().log();
         text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
         if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
-        if (log.base().index > 0) text += " …";
-        for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
-            text +=
-                raft::sim::IsHole(log.At(index)) ? " _" : " " + std::to_string(log.At(index).term);
-        }
+        text += TermsInLog(log);
     }
     return text;
 }
@@ -500,7 +516,7 @@ class FigureLayout {
             if (!Has(shot, views::ViewById("ring"))) continue;
             views::FigurePanel panel{.log_columns = log_columns_};
             RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
-            log_columns_.partitions = panel.log_columns.partitions;
+            log_columns_.seating_sides = panel.log_columns.seating_sides;
             is_crowded |= panel.is_crowded;
         }
         return is_crowded;
@@ -1046,6 +1062,14 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
             text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
     }
     return text;
+}
+
+raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count) {
+    raft::sim::HistoryLimits limits;
+    limits.max_bytes /= run_count;
+    limits.max_checkpoint_bytes /= run_count;
+    limits.max_summaries /= run_count;
+    return limits;
 }
 
 Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {

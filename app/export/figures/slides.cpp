@@ -145,8 +145,6 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
 Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_list,
                            std::size_t step_number, std::size_t run_count,
                            raft::Language language) {
-    raft::sim::HistoryLimits limits;
-    limits.max_bytes /= run_count;
     SlideStep step{.end_line = script.script.lines.size()};
     if (!step_list.bookmarks.empty()) {
         const session::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
@@ -180,7 +178,7 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         step.summary = &step_list.summary;
         step.title = told.title.In(language);
     }
-    step.run = std::make_shared<session::Run>(std::move(script), limits);
+    step.run = std::make_shared<session::Run>(std::move(script), LimitsForOneOf(run_count));
     session::Run& run = *step.run;
     if (step_list.has_pages) {
         if (step_number > 1) run.GoToPage(step_number - 1);
@@ -521,7 +519,9 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     options.width_mm = options.views.size() > 1 ? 106 : 220;
     if (has_slide_title && steps.front().run->narration().visible_parts) return options;
     // A lesson chooses its own marks. Elsewhere, some are shown only where they are the topic.
-    if (!HasLessonLayout(part.script.kind) && !IsAbout(part.script, ScreenPart::kProgress))
+    const raft::explain::Summary* const summary = steps.front().summary;
+    if (!HasLessonLayout(part.script.kind) && !IsAbout(part.script, ScreenPart::kProgress) &&
+        (summary == nullptr || !summary->shows_next_indexes))
         options.hidden_parts.push_back(ScreenPart::kProgress);
     if (IsBuiltinScenario(part.script) && !IsAbout(part.script, ScreenPart::kClients))
         options.hidden_parts.push_back(ScreenPart::kClients);

@@ -192,6 +192,7 @@ views::FigureOptions OptionsForSummary(raft::explain::Summary summary,
     // Beside a sentence about entries, a tally of votes would be read as one of copies.
     if (summary.shows_logs) propose(options.hidden_parts, kVotes);
     propose(options.hidden_parts, kLegend);
+    if (summary.shows_next_indexes) propose(options.added_parts, kProgress);
     if (summary.shows_values) propose(options.added_parts, kValues);
     options.hides_messages |=
         has_view(views::ViewById("ring")) && !summary.shows_messages && !options.shows_focus;

@@ -134,6 +134,18 @@ bool IsPlainFault(const Fact& fact) {
     return (crash == nullptr || !crash->how.graceful) && DescribeFact(fact).explanation.empty();
 }
 
+bool MayFollowFromHold(const Fact& fact) {
+    const auto* const campaign = fact.As<facts::Campaigned>();
+    return fact.Is<facts::Stuck, facts::Waiting, facts::CannotWin, facts::Stalled>() ||
+           (campaign != nullptr && campaign->reason == RoleReason::kElectionTimeout &&
+            fact.term > 1);
+}
+
+// Whether `cut` stops only the replies to a client. A lost reply has an item of its own.
+bool CutsOnlyReplies(const Cut& cut) {
+    return cut.client != ClientId{} && cut.one_way && cut.from != NodeId{};
+}
+
 // REQUIRES: no interval begins between the two.
 bool BelongTogether(const Fact& fact, const Fact& later) {
     using namespace facts;
@@ -230,12 +242,8 @@ class GroupTeller {
     [[nodiscard]] LocalizedText Say(const MsgId& text, FormatArgs args = {}) const {
         return SayOf(fact_, text, args);
     }
-    // Moves the reason into the sentence, so that it is never left out.
-    void Explain() {
-        if (!item_.reason.empty())
-            item_.brief = JoinAsClauses({item_.brief, std::exchange(item_.reason, {})},
-                                        _("{clause}; {next}"));
-    }
+    // Appends the reason to the sentence, so that it is never left out.
+    void Explain() { item_.brief = JoinSentences(item_.brief, std::exchange(item_.reason, {})); }
     // Marks `servers` only if the picture shows logs; the ring already shows roles and votes.
     void NoteInLogs(std::vector<NodeId> servers, LocalizedText label) {
         if (context_.shows_logs) item_.mark = NoteOn(std::move(servers), std::move(label));
@@ -308,7 +316,6 @@ class GroupTeller {
 
     // Whether `command` only sets up something that another item describes.
     [[nodiscard]] bool IsStaging(const Command& command) const {
-        if (command.Is<SetLinkLatency>()) return fact_.at == 0 && !context_.shows_logs;
         if (const auto* const drop = command.As<Drop>()) {
             return std::ranges::any_of(context_.facts, [&](const Fact& other) {
                 return other.Is<facts::Crashed>() && other.at == fact_.at &&
@@ -316,9 +323,7 @@ class GroupTeller {
             });
         }
         if (command.Is<Hold, Release>()) {
-            return std::ranges::none_of(
-                context_.facts,
-                &Fact::Is<facts::Stuck, facts::Waiting, facts::CannotWin, facts::Stalled>);
+            return std::ranges::none_of(context_.facts, MayFollowFromHold);
         }
         return command.Is<Register, Retry, Load>();
     }
@@ -340,19 +345,18 @@ class GroupTeller {
                 item_.weight = kResult;
                 return true;
             }
-            item_.brief = Say(_("The leader was asked {change}."),
-                              {{"change", PurposeOfChange(request->change)}});
+            item_.brief = DescribeAction(command).text;
             return !request->has_waited;
         }
         if (const auto* const cut = command.As<Cut>()) {
             if (group_.size() > 1) DescribeOneWayCuts();
             if (!context_.shows_logs) item_.weight = kContext;
-            // For a client's link, the lost message has the item.
-            return cut->client == ClientId{};
+            return !CutsOnlyReplies(*cut);
         }
         if (const auto* const heal = command.As<Heal>()) {
             item_.undoes = fact_.needs;
-            return !heal->link || heal->link->client == ClientId{};
+            return context_.states.Before(fact_.event).network().has_cuts() &&
+                   !(heal->link && CutsOnlyReplies(*heal->link));
         }
         if (const auto* const split = command.As<Partition>(); split && split->sides.size() == 2) {
             const bool is_first = split->sides[0].size() <= split->sides[1].size();
@@ -361,12 +365,6 @@ class GroupTeller {
                                {"second", NamesOfServers(split->sides[is_first ? 1 : 0])}});
         } else if (const auto* const isolation = command.As<Isolate>()) {
             item_.title = About(isolation->server, _("{server} is cut off"));
-        } else if (const auto* const link = command.As<SetLinkLatency>();
-                   link != nullptr && link->latency.low == link->latency.high) {
-            item_.brief = Say(_("The link between {from} and {to} had a latency of {time}."),
-                              {{"from", PrintServer(link->from)},
-                               {"to", PrintServer(link->to)},
-                               {"time", DurationText(link->latency.low)}});
         } else if (command.Is<Drop, Duplicate>()) {
             return RefineMessageFault(/*is_lost=*/command.Is<Drop>());
         } else if (command.Is<Pause, Resume>() && action.effect) {
@@ -476,45 +474,53 @@ class GroupTeller {
             return other.Is<facts::Elected, facts::VoteSplit>() && other.event > fact_.event;
         });
         item_.weight = context_.shows_logs || is_undecided ? kMinor : kRound;
+        const auto leader =
+            context_.states.Before(fact_.event).server(fact_.server()).node().leader();
         if (campaign.reason == RoleReason::kTransfer) {
             item_.weight = kMajor;
             item_.title = Say(_("{server} gets TimeoutNow"));
             item_.brief =
                 Say(_("The leader's TimeoutNow made {server} start an election at once."));
-            if (const auto leader = state.leader(); leader && context_.shows_logs)
+            if (leader && context_.shows_logs)
                 Arrows({*leader}, fact_.servers, LocalizedText("TimeoutNow"));
         } else if (campaign.is_pre_vote) {
             item_.reason = DescribeFact(fact_).reason;
         } else if (campaign.reason != RoleReason::kPreVoteWon) {
             item_.brief = Say(_("{servers} timed out and started an election for term {term}."));
             if (fact_.term == 1) item_.reason = _("A candidate votes for itself.");
-            const auto leader =
-                context_.states.Before(fact_.event).server(fact_.server()).node().leader();
-            if (group_.size() == 1 && leader &&
-                !(IsRunning(state.simulation(), *leader) &&
-                  Reaches(state.simulation(), *leader, fact_.server()))) {
-                item_.sentence = Say(_("Without heartbeats from {leader}, {server} timed out and "
-                                       "started an election for term {term}."),
-                                     {{"leader", PrintServer(*leader)}});
-            }
+            if (leader) ExplainTimeout(campaign, *leader, state);
         }
         return true;
+    }
+    // The candidate had followed `leader`.
+    void ExplainTimeout(const facts::Campaigned& campaign, NodeId leader, const Cluster& state) {
+        const bool is_reached = IsRunning(state.simulation(), leader) &&
+                                Reaches(state.simulation(), leader, fact_.server());
+        if (group_.size() == 1 && !is_reached && campaign.reason == RoleReason::kElectionTimeout) {
+            item_.brief = Say(_("Without heartbeats from {leader}, {server} timed out and started "
+                                "an election for term {term}."),
+                              {{"leader", PrintServer(leader)}});
+        }
+        // If the leader has not failed, nothing else explains why it is about to be deposed.
+        const bool is_healthy =
+            state.server(leader).up() && state.server(leader).node().role() == Role::kLeader &&
+            WhyNoCommit(state.simulation(), leader).cause > StallCause::kMinority;
+        if (is_healthy) item_.weight = context_.shows_logs ? kAside : kContext;
     }
     [[nodiscard]] bool is_only_election() const {
         return context_.tells_rounds && !context_.shows_logs;
     }
-    // Joins the sentences of the group into one, with one clause for each distinct `key`.
+    // Describes the group with one sentence for each distinct `key`.
     template <class Key>
-    [[nodiscard]] LocalizedText ClausesBy(Key key) const {
+    [[nodiscard]] LocalizedText SentencesBy(Key key) const {
         std::vector<Fact> merged;
         for (const Fact& part : group_) {
             const auto same = std::ranges::find(merged, key(part), key);
             same == merged.end() ? merged.push_back(part) : AddServers(*same, part);
         }
-        std::vector<LocalizedText> sentences;
-        sentences.reserve(merged.size());
-        for (const Fact& part : merged) sentences.push_back(DescribeFact(part).sentence);
-        return JoinAsClauses(sentences);
+        LocalizedText text;
+        for (const Fact& part : merged) text = JoinSentences(text, DescribeFact(part).sentence);
+        return text;
     }
     bool Refine(const facts::Voted& /*vote*/) {
         const Fact* const election = ElectionOf(fact_.term);
@@ -523,7 +529,7 @@ class GroupTeller {
                    Contains(fact_.servers, other.server());
         });
         item_.weight = is_asked_again ? kResult : kRound;
-        item_.brief = ClausesBy([](const Fact& vote) { return vote.peer; });
+        item_.brief = SentencesBy([](const Fact& vote) { return vote.peer; });
         if (!fact_.has_changed_rules) item_.reason = _("A server votes only once in a term.");
         const auto is_pre_vote = [](const Fact& other) {
             return other.Is<facts::Campaigned>() && other.As<facts::Campaigned>()->is_pre_vote;
@@ -566,7 +572,7 @@ class GroupTeller {
             return BeginsInterval(other) || (other.Is<facts::VoteDenied>() && is_notable(other));
         });
         if (refusal != nullptr && !BeginsInterval(*refusal)) item_.weight = kMinor;
-        item_.brief = ClausesBy([](const Fact& part) {
+        item_.brief = SentencesBy([](const Fact& part) {
             const facts::VoteDenied& one = *part.As<facts::VoteDenied>();
             return std::pair(one.verdict, one.candidate_last < one.own_last);
         });
@@ -593,8 +599,30 @@ class GroupTeller {
                               ? _("{servers} split the votes, so term {term} had no leader.")
                               : _("The vote was split in {n} terms, of which the last was {term}."),
                           {{"n", group_.size()}});
+        AwaitCounts();
         return std::ranges::none_of(
             group_, [&](const Fact& part) { return ElectionOf(part.term) != nullptr; });
+    }
+    // Moves the item of a split vote to when the candidates have counted the last replies, unless
+    // something else happens first.
+    void AwaitCounts() {
+        const auto next = std::ranges::find_if(context_.facts, [&](const Fact& other) {
+            return other.event > fact_.event &&
+                   (BeginsInterval(other) || other.Is<facts::Campaigned>());
+        });
+        const EventId limit = next == context_.facts.end()
+                                  ? context_.last_event
+                                  : context_.states.Before(next->first_event).last_event();
+        const auto is_of_election = [&](const InFlightMessage* sent) {
+            const MessageType type = TypeOf(sent->message);
+            return sent->message.term == fact_.term &&
+                   (type == MessageType::kRequestVote || type == MessageType::kRequestVoteReply);
+        };
+        const Cluster state = context_.states.First(fact_.event, limit, [&](const Cluster& now) {
+            return std::ranges::none_of(now.network().InFlight(), is_of_election);
+        });
+        item_.event = state.last_event();
+        if (!fact_.has_changed_rules) item_.reason = _("A server votes only once in a term.");
     }
     bool Refine(const facts::Elected& election) {
         const RoleChanged& change = election.change;
@@ -611,9 +639,12 @@ class GroupTeller {
         item_.brief = Say(_("{server} won term {term}."));
         item_.reason = DescribeFact(fact_).reason;
         if (change.outgoing_voter_count == 0) {
-            NoteInLogs(fact_.servers,
-                       Say(_("{count} of {all} votes"),
-                           {{"count", change.vote_count}, {"all", change.voter_count}}));
+            // A ring shows all voters, and has little room beside a server.
+            item_.mark = NoteOn(
+                fact_.servers,
+                Say(context_.shows_logs || change.vote_count == 1 ? _("{count} of {all} votes")
+                                                                  : _("{count} votes"),
+                    {{"count", change.vote_count}, {"all", change.voter_count}}));
         }
         const Cluster state = context_.states.After(fact_.event);
         const Log& log = state.server(fact_.server()).node().log();
@@ -691,7 +722,7 @@ class GroupTeller {
 
     // ---- Logs ----
 
-    bool Refine(const facts::Committed& /*commit*/) {
+    bool Refine(const facts::Committed& committed) {
         const auto entry = std::find_if(
             fact_.entries.rbegin(), fact_.entries.rend(),
             [](const NamedEntry& one) { return one.content.configuration() != nullptr; });
@@ -705,11 +736,9 @@ class GroupTeller {
                               {"voters", NamesOfServers(now.voters)},
                               {"learners", NamesOfServers(now.learners)}});
         };
-        item_.mark =
-            BoxAroundCopies(context_.states.After(fact_.event), fact_.server(), index, index);
         // A leader counts only the copies of an entry of its own term (§5.4.2).
-        if (entry->id.term != before.server(fact_.server()).node().current_term())
-            item_.mark.reset();
+        if (entry->id.term == before.server(fact_.server()).node().current_term())
+            item_.mark = BoxAroundCounted(committed.commit, index, index);
         if (now.joint()) {
             item_.title = _("Joint consensus");
             item_.brief = Say(_("{server} committed the joint configuration."));
@@ -985,10 +1014,14 @@ class GroupTeller {
     // ---- Others ----
 
     bool Refine(const facts::Stalled& stalled) {
+        const Fact* const previous = Earlier([](const Fact& other) {
+            return other.Is<facts::Stalled>() ||
+                   (other.is_action() && !other.Is<facts::Requested>());
+        });
         // `IntervalReader` already reports a missing majority.
         return stalled.stall.cause > StallCause::kMinority &&
                stalled.stall.cause != StallCause::kCutOff &&
-               Earlier(&Fact::Is<facts::Stalled>) == nullptr;
+               (previous == nullptr || !previous->Is<facts::Stalled>());
     }
     bool Refine(const facts::Reported& /*report*/) {
         if (ReportedNodeEvent<SnapshotTaken>(fact_) != nullptr) return RefineSnapshot();

@@ -1,5 +1,6 @@
 // Builds summary items from cluster states: commits, stuck entries, catch-ups and the final leader.
 #include <algorithm>
+#include <bit>
 #include <set>
 
 #include "raft/explain/events/translator.h"
@@ -88,6 +89,35 @@ struct LeaderEntries {
     Index last = 0;
 };
 
+// Entries that each of `followers` has received from their leader.
+struct Receipt {
+    LeaderEntries entries{};
+    std::vector<NodeId> followers{};
+};
+
+// Returns the voters that have received the last of `entries` between the two states, and the part
+// of `entries` that was new to all of them.
+Receipt ReceiptOf(const LeaderEntries& entries, const Cluster& earlier, const Cluster& now) {
+    const Node& leader = now.server(entries.leader).node();
+    Receipt receipt{entries};
+    for (const NodeId id :
+         AllBut(VotersWith(now, entries.leader, entries.last), {entries.leader})) {
+        const Index known = earlier.Has(id) ? CommonPrefix(LogIn(earlier, id), leader.log()) : 0;
+        // A server of a later term may have got the entries from a later leader.
+        if (known >= entries.last || now.server(id).node().current_term() != leader.current_term())
+            continue;
+        receipt.entries.first = std::max(receipt.entries.first, known + 1);
+        receipt.followers.push_back(id);
+    }
+    return receipt;
+}
+
+Annotation BoxAroundReceipt(const Receipt& receipt) {
+    const auto [leader, first, last] = receipt.entries;
+    return BoxAround(receipt.followers, first, last,
+                     FormatText(_("from {peer}"), {{"peer", PrintServer(leader)}}));
+}
+
 class IntervalReader {
   public:
     explicit IntervalReader(const SummaryContext& context) : context_(context) {}
@@ -126,6 +156,16 @@ class IntervalReader {
         const EventId to = interval_->end.last_event();
         return context_.states.First(
             context_.states.SkipAhead(interval_->start.last_event(), to, test), to, test);
+    }
+    // The highest index that any server had committed before the interval.
+    [[nodiscard]] Index committed_before() const {
+        return CommittedLogOf(interval_->before).last_index();
+    }
+    // Returns the part of `entries` that their leader has appended during the interval.
+    [[nodiscard]] LeaderEntries NewlyAppended(LeaderEntries entries) const {
+        entries.first =
+            std::max(entries.first, LogIn(interval_->before, entries.leader).last_index() + 1);
+        return entries;
     }
     [[nodiscard]] bool IsCommandLike(const Log& log, Index index) const {
         return index < log.first_index() ||
@@ -188,15 +228,15 @@ class IntervalReader {
             return CommonPrefix(LogIn(state, id), LogIn(state, leader)) != index;
         });
         if (followers.empty()) return;
-        SummaryItem& item =
-            Add(context_.last_given_term != 0 ? kRound : kMinor, state, {leader, index, index},
-                _("{leader} finds the match"),
-                _("{servers} rejected AppendEntries, so {leader} lowered nextIndex until the logs "
-                  "matched, at {entries}."),
-                {followers.begin(), followers.end()});
+        SummaryItem& item = Add(context_.last_given_term != 0 ? kRound : kMinor, state,
+                                {leader, index, index}, _("{leader} finds the match"), {});
+        item.brief = Say(_("{servers} rejected AppendEntries, so {leader} lowered nextIndex to "
+                           "{next}, just after the last matching entry."),
+                         state, {leader, index, index}, {followers.begin(), followers.end()},
+                         {{"next", index + 1}});
+        item.is_about_next_index = true;
         followers.insert(leader);
-        item.mark = BoxAround({followers.begin(), followers.end()}, index, index,
-                              FormatText(_("last match: entry {index}"), {{"index", index}}));
+        item.mark = BoxAround({followers.begin(), followers.end()}, index, index, _("last match"));
     }
 
     // Returns the index of the first entry of `leader` that `id` lacks. What `id` receives with an
@@ -246,8 +286,8 @@ class IntervalReader {
             });
         });
         if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
-        const bool was_missed = ranges.begin()->second.second <= interval_->committed_before ||
-                                context_.last_given_term != 0;
+        const bool was_missed =
+            ranges.begin()->second.second <= committed_before() || context_.last_given_term != 0;
         // The box also covers a no-op that has come with the entries.
         const auto has_next = [&](NodeId id) {
             return CommonPrefix(LogIn(state, id), log) > last_old;
@@ -289,7 +329,7 @@ class IntervalReader {
     void TellCommit(bool is_last) {
         const bool tells_rounds = context_.tells_rounds && is_last;
         const Log& log = CommittedLogOf(interval_->end);
-        Index first = interval_->committed_before + 1;
+        Index first = committed_before() + 1;
         Index last = log.last_index();
         while (first <= last && !IsCommandLike(log, first)) first += 1;
         while (first <= last && !IsCommandLike(log, last)) last -= 1;
@@ -314,7 +354,7 @@ class IntervalReader {
         TellAppend(entries, tells_rounds);
         if (context_.is_plain && (tells_rounds || !context_.tells_rounds))
             entries.first = TellEarlierCommits(entries, state) + 1;
-        // Copies that are already on their way belong to the same picture.
+        // Copies that are already on their way do not count as late.
         const Micros due = state.now() + state.options().latency.high;
         const std::vector<NodeId> holders = VotersWith(interval_->end, entries.leader, last);
         const Cluster complete = First([&](const Cluster& now) {
@@ -326,8 +366,8 @@ class IntervalReader {
         const bool has_catch_up = std::ranges::any_of(items_, [&](const SummaryItem& other) {
             return other.event == complete.last_event() && other.weight == kResult;
         });
-        AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
-                  tells_rounds);
+        AddCommit(entries, state,
+                  complete.now() > due ? VotersWith(state, entries.leader, last) : holders);
         ExplainDeletion(items_.back(), log, entries);
         // The item of a catch-up already covers the entries of earlier terms.
         const bool is_old = log.TermAt(last) != state.server(entries.leader).node().current_term();
@@ -352,42 +392,38 @@ class IntervalReader {
     Index TellEarlierCommits(LeaderEntries entries, const Cluster& state) {
         entries.last = CommittedLogOf(context_.states.Before(state.last_event())).last_index();
         if (entries.last < entries.first) return entries.first - 1;
-        AddCommit(entries, First([&](const Cluster& now) {
-                      return CommittedLogOf(now).last_index() >= entries.last;
-                  }),
-                  /*tells_rounds=*/false);
+        const Cluster commit = First(
+            [&](const Cluster& now) { return CommittedLogOf(now).last_index() >= entries.last; });
+        AddCommit(entries, commit, VotersWith(commit, entries.leader, entries.last));
         return entries.last;
     }
 
-    void AddCommit(LeaderEntries entries, const Cluster& state, bool tells_rounds) {
+    // Returns the fact of the commit by `leader` in the last input of `state`, if there is one.
+    [[nodiscard]] std::optional<Fact> CommitIn(const Cluster& state, NodeId leader) const {
+        std::optional<Fact> found;
+        for (const Event& event : context_.states.EventsOf(state.last_event())) {
+            const auto* const commit = NodeEventAs<CommitAdvanced>(event);
+            if (commit != nullptr && commit->is_by_leader() && event.server == leader)
+                found = PlainFactOf(event, {});
+        }
+        return found;
+    }
+
+    // `state` is that of the commit. `holders` are the voters that have the entries soon after it.
+    void AddCommit(LeaderEntries entries, const Cluster& state,
+                   const std::vector<NodeId>& holders) {
         const Node& node = state.server(entries.leader).node();
         const Log& log = CommittedLogOf(state);
-        const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
         const bool is_on_all = AllBut(node.configuration().voters, holders).empty();
         const bool is_repetition = std::exchange(last_commit_, {entries.leader, holders}) ==
                                    std::pair(entries.leader, holders);
         SummaryItem& item = Add(is_on_all || is_repetition ? kRoutine : kResult, state, entries,
                                 _("{leader} commits {entry}"), _("{leader} committed {entries}."));
         item.is_commit = true;
-        // If a log conflicts with these entries, the picture's own mark of the committed prefix
-        // ends before them, so the label must say that they are committed.
-        const auto conflicts = [&](const Server& server) {
-            const Log& own = server.node().log();
-            return CommonPrefix(own, log) < std::min(own.last_index(), entries.last);
-        };
-        const FormatArg where{"where", item.mark->text};
-        const bool is_joint =
-            node.configuration().joint() ||
-            node.ConfigurationAsOf(std::max(entries.last, node.log().base().index)).joint();
-        if (!is_joint && std::ranges::any_of(state.servers(), conflicts)) {
-            item.mark->text = FormatText(_("committed, {where}"), {where});
-        } else if (!is_joint && entries.first == entries.last &&
-                   node.log().last_index() > entries.last) {
-            // The label is drawn in the column of a later entry, so it names the index.
-            item.mark->text =
-                FormatText(_("entry {index} {where}"), {{"index", entries.last}, where});
-        }
-        if (!IsOnMajority(state, entries.leader, entries.last)) return;
+        const std::optional<Fact> fact = CommitIn(state, entries.leader);
+        if (!fact || fact->is_anomaly()) return;
+        const CommitAdvanced& commit = fact->As<facts::Committed>()->commit;
+        const std::vector<NodeId> counted = ServersIn(commit.stored_by_mask);
         Index own = entries.first;
         while (own <= log.last_index() && log.TermAt(own) != node.current_term()) own += 1;
         if (own > log.last_index()) {
@@ -397,66 +433,30 @@ class IntervalReader {
         } else if (own > entries.first) {
             item.weight = kResult;
             entries.last = std::max(entries.last, own);
-            item.mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last);
             item.brief =
                 Say(_("{leader} committed {own} in its own term, and thereby also {entries}."),
                     state, {entries.leader, entries.first, own - 1}, {},
                     {{"own", context_.NameEntries(log, own, entries.last)}});
-        } else if (holders.size() > 1) {
-            if (is_on_all) {
-                item.sentence =
-                    Say(tells_rounds ? _("{leader} learned that a majority had {entries}, and "
-                                         "advanced its commitIndex.")
-                                     : _("{leader} replicated and committed {entries}."),
-                        state, entries);
-            } else {
-                DescribePartialCommit(item, entries, state);
+        } else if (const auto followers = AllBut(counted, {entries.leader}); !followers.empty()) {
+            item.sentence = Say(_("{leader} committed {entries}, known to be stored on {servers}."),
+                                state, entries, counted);
+            item.reason = DescribeFact(*fact).reason;
+            if (WereDropped(entries, followers, state)) {
+                item.sentence = JoinSentences(
+                    Say(_("{leader} sent {entries} again."), state, entries), item.sentence);
             }
-            const std::vector<NodeId> followers = AllBut(holders, {entries.leader});
-            if (std::ranges::all_of(followers, [&](NodeId id) {
-                    return WasDropped(entries.leader, id, entries.last, state);
-                }))
-                item.sentence = JoinAsClauses({Say(_("{leader} sent {entries} to {servers} again."),
-                                                   state, entries, followers),
-                                               item.brief});
-            const auto knows = [&](const Server& server) {
-                return server.node().commit_index() >= entries.first;
-            };
-            if (context_.is_plain && (tells_rounds || !is_repetition) &&
-                ServersWhere(state, knows).size() == 1)
-                item.reason = _("The followers did not know yet.");
         }
+        item.mark = BoxAroundCounted(commit, entries.first, entries.last);
     }
 
-    // Describes a commit of entries that some voters lack. The holders are named as the cause only
-    // if they are a bare majority; otherwise the leader may have counted any subset of them.
-    void DescribePartialCommit(SummaryItem& commit, const LeaderEntries& entries,
-                               const Cluster& state) const {
-        const Node& node = state.server(entries.leader).node();
-        const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
-        const auto is_spare = [&](NodeId spare) {
-            return MajorityAgrees(node.configuration(),
-                                  [&](NodeId id) { return id != spare && Contains(holders, id); });
-        };
-        if (std::ranges::none_of(holders, is_spare)) {
-            commit.sentence = Say(_("{servers} were a majority, so {leader} committed {entries}."),
-                                  state, entries, holders);
-            return;
-        }
-        commit.sentence = Say(_("{leader} committed {entries} without waiting for {servers}."),
-                              state, entries, AllBut(node.configuration().voters, holders));
-        if (node.options().bugs.empty()) commit.reason = _("A majority is enough.");
-    }
-
-    void TellAppend(const LeaderEntries& entries, bool tells_rounds) {
+    void TellAppend(const LeaderEntries& committed, bool tells_rounds) {
+        const LeaderEntries entries = NewlyAppended(committed);
+        if (entries.first > entries.last) return;
         const Cluster state = First([&](const Cluster& now) {
             return LogIn(now, entries.leader).last_index() >= entries.last;
         });
         const Node& node = state.server(entries.leader).node();
-        if (node.commit_index() >= entries.first ||
-            node.log().TermAt(entries.first) != node.current_term() ||
-            told_.contains({node.current_term(), entries.last}))
-            return;
+        if (node.commit_index() >= entries.first) return;
         const bool tells_each_write = context_.is_plain && !context_.tells_rounds;
         Add(tells_rounds || tells_each_write ? kRound : kMinor, state, entries,
             _("{leader} appends {entry}"), _("The leader {leader} appended {entries} to its log."))
@@ -499,35 +499,22 @@ class IntervalReader {
         append.reason = {};
     }
 
-    void TellReplication(LeaderEntries entries, const Cluster& state) {
-        // The followers may have older entries from another leader.
-        const Node& node = state.server(entries.leader).node();
-        while (entries.first <= entries.last &&
-               node.log().TermAt(entries.first) != node.current_term())
-            entries.first += 1;
-        if (entries.first > entries.last) return;
-        const auto followers =
-            AllBut(VotersWith(state, entries.leader, entries.last), {entries.leader});
-        if (followers.empty()) return;
-        Add(kRound, state, entries, _("{leader} replicates {entry}"),
-            _("{servers} stored {entries} from {leader}'s AppendEntries."), followers);
+    void TellReplication(const LeaderEntries& entries, const Cluster& state) {
+        const Receipt receipt = ReceiptOf(entries, interval_->before, state);
+        if (receipt.followers.empty()) return;
+        Add(kRound, state, receipt.entries, _("{leader} replicates {entry}"),
+            _("{servers} stored {entries} from {leader}'s AppendEntries."), receipt.followers)
+            .mark = BoxAroundReceipt(receipt);
     }
 
     void TellLateCopies(const LeaderEntries& entries, const Cluster& commit, const Cluster& state) {
-        const auto followers = AllBut(VotersWith(state, entries.leader, entries.last),
-                                      VotersWith(commit, entries.leader, entries.last));
+        const auto [late, followers] = ReceiptOf(entries, commit, state);
         if (followers.empty()) return;
-        LeaderEntries late = entries;
-        for (const NodeId id : followers)
-            late.first = std::max(
-                late.first, CommonPrefix(LogIn(commit, id), LogIn(commit, entries.leader)) + 1);
-        if (late.first > late.last) return;
         // The same request may have brought older entries.
         std::erase_if(items_, [&](const SummaryItem& other) {
             return other.event == state.last_event() && other.weight == kContext;
         });
-        const bool is_resent = std::ranges::all_of(
-            followers, [&](NodeId id) { return WasDropped(late.leader, id, late.last, state); });
+        const bool is_resent = WereDropped(late, followers, state);
         Add(kRoutine, state, late,
             followers.size() == 1 ? _("{servers} catches up") : _("{servers} catch up"),
             is_resent ? _("{leader} sent {entries} to {servers} again.")
@@ -540,20 +527,24 @@ class IntervalReader {
             items_.back().reason = _("A leader keeps sending entries until they are acknowledged.");
     }
 
-    // Whether a request from `leader` to `id` with the entry at `index` was dropped before `state`.
-    [[nodiscard]] bool WasDropped(NodeId leader, NodeId id, Index index,
-                                  const Cluster& state) const {
-        const auto has_entry = [&](const Message& message) {
-            const auto* const request = std::get_if<AppendEntries>(&message.body);
-            return request != nullptr && message.from == leader && message.to == id &&
-                   request->prev_log.index < index &&
-                   index <= request->prev_log.index + request->entries.size();
-        };
-        return std::ranges::any_of(context_.facts, [&](const Fact& fact) {
-            return fact.Is(facts::Acted::Kind::kMessageFault) && fact.event <= state.last_event() &&
-                   std::ranges::any_of(
-                       context_.states.MessagesOf(fact.event, MessageFate::kDropped), has_entry);
-        });
+    // Whether a request with the last of `entries` was dropped before `state`, for each follower.
+    [[nodiscard]] bool WereDropped(const LeaderEntries& entries,
+                                   const std::vector<NodeId>& followers,
+                                   const Cluster& state) const {
+        std::vector<NodeId> receivers;
+        for (const Fact& fact : context_.facts) {
+            if (!fact.Is(facts::Acted::Kind::kMessageFault) || fact.event > state.last_event())
+                continue;
+            for (const Message& message :
+                 context_.states.MessagesOf(fact.event, MessageFate::kDropped)) {
+                const auto* const request = std::get_if<AppendEntries>(&message.body);
+                if (request != nullptr && message.from == entries.leader &&
+                    request->prev_log.index < entries.last &&
+                    entries.last <= request->prev_log.index + request->entries.size())
+                    receivers.push_back(message.to);
+            }
+        }
+        return AllBut(followers, receivers).empty();
     }
 
     void TellLearning(const LeaderEntries& entries) {
@@ -604,7 +595,7 @@ class IntervalReader {
         const Cluster state =
             First([&](const Cluster& now) { return !ServersWhere(now, has_it).empty(); });
         const std::vector<NodeId> holders = ServersWhere(state, has_it);
-        if (holders.size() != 1) return;
+        if (holders.size() != 1 || !ServersWhere(interval_->before, has_it).empty()) return;
         const FormatArg client{"client", PrintClient(log.At(index).command()->client)};
         items_.push_back(
             {.weight = kResult,
@@ -642,30 +633,26 @@ class IntervalReader {
         const bool is_stuck = why.cause <= StallCause::kMinority && !end.server(leader).paused() &&
                               !CanStillCommit(end, leader, entries.first) &&
                               end.now() - interval_->start.now() >= end.options().latency.low;
-        const bool has_spread = holders != VotersWith(interval_->start, leader, entries.last);
-        const bool gets_stuck = is_stuck && told_stuck_.insert(key).second;
-        if (!gets_stuck && (has_load || (!has_spread && told_.contains(key)))) return;
-        told_.insert(key);
         const Cluster state = First([&](const Cluster& now) {
             return now.server(leader).node().commit_index() == node.commit_index() &&
                    LogIn(now, leader).last_index() >= entries.last &&
-                   VotersWith(now, leader, entries.last) == holders;
+                   AllBut(holders, VotersWith(now, leader, entries.last)).empty();
         });
-        const std::vector<NodeId> followers = AllBut(holders, {leader});
+        if (is_stuck && told_stuck_.insert(key).second) return AddStuck(entries, state, end, why);
+        if (has_load) return;
         const SummaryItem::Weight weight = is_stuck                    ? kAside
                                            : interval_->is_interrupted ? kResult
                                                                        : kRound;
-        if (gets_stuck) {
-            AddStuck(entries, state, end, why);
-        } else if (followers.empty()) {
-            Add(weight, state, entries, _("{leader} appends {entry}"),
-                _("The leader {leader} appended {entries} to its log."));
-        } else {
-            Add(weight, state, entries, _("{leader} replicates {entry}"),
-                _("{servers} received {entries} from {leader}."), followers)
+        const Receipt receipt = ReceiptOf(entries, interval_->before, state);
+        if (!receipt.followers.empty()) {
+            Add(weight, state, receipt.entries, _("{leader} replicates {entry}"),
+                _("{servers} received {entries} from {leader}."), receipt.followers)
                 .sentence =
                 Say(_("{servers} received {entries}, which {leader} had not committed yet."), state,
-                    entries, followers);
+                    receipt.entries, receipt.followers);
+        } else if (const auto appended = NewlyAppended(entries); appended.first <= appended.last) {
+            Add(weight, state, appended, _("{leader} appends {entry}"),
+                _("The leader {leader} appended {entries} to its log."));
         }
     }
 
@@ -715,32 +702,28 @@ class IntervalReader {
                                      {"server", PrintServer(node.id())},
                                      {"term", node.current_term()}});
         };
-        const bool is_pre_vote = node.role() == Role::kPreCandidate;
         // If there is a leader, the candidates are mentioned only if the summary has room.
         items_.push_back(
             {.weight = end.leader() ? kRound : kResult,
              .event = end.last_event(),
              .title = say(_("{servers} cannot win")),
-             .brief = say(_("{servers} could not win an election.")),
-             .sentence = say(
-                 is_pre_vote ? _("{server} got too few pre-votes, so its term stayed at {term}.")
-                             : _("Each timeout raised {server}'s term, but it was not connected to "
-                                 "a majority."))});
-        // With pre-votes, a candidate's term has risen only once.
-        const bool has_risen_once =
-            node.options().prevote != PreVote::kOff ||
-            node.current_term() <= interval_->start.server(node.id()).node().current_term() + 1;
-        if (!is_pre_vote && has_risen_once)
+             .brief = say(_("Without a majority, {servers} could not win an election."))});
+        const Term earlier_term = interval_->start.server(node.id()).node().current_term();
+        if (node.role() == Role::kPreCandidate) {
             items_.back().sentence =
-                say(_("Without a majority, {servers} could not win an election."));
+                say(_("{server} got too few pre-votes, so its term stayed at {term}."));
+        } else if (node.options().prevote == PreVote::kOff &&
+                   node.current_term() > earlier_term + 1) {
+            items_.back().sentence =
+                JoinSentences(items_.back().brief, say(_("Each timeout raised {server}'s term.")));
+        }
         if (context_.shows_logs) items_.back().mark = NoteOn(candidates, _("no majority"));
     }
 
     const SummaryContext& context_;
     const RunInterval* interval_ = nullptr;
     std::vector<SummaryItem> items_{};
-    // The last entry of each uncommitted range that has an item, and of each one reported as stuck.
-    std::set<EntryId> told_{};
+    // The last entry of each range that was reported as stuck.
     std::set<EntryId> told_stuck_{};
     std::vector<NodeId> last_candidates_{};  // The latest that were found unable to win.
     // Its leader, and the voters with the entry.
@@ -914,6 +897,20 @@ Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first, Ind
                     {"old_all", configuration.outgoing_voters.size()}}));
 }
 
+Annotation BoxAroundCounted(const CommitAdvanced& commit, Index first, Index last) {
+    const auto count = [](ServerMask mask) {
+        return static_cast<std::size_t>(std::popcount(mask));
+    };
+    return BoxAround(
+        ServersIn(commit.stored_by_mask), first, last,
+        FormatText(commit.is_joint ? _("counted: {old} of {old_all} old, {count} of {all} new")
+                                   : _("counted: {count} of {all}"),
+                   {{"count", count(commit.stored_by_mask & commit.voters_mask)},
+                    {"all", count(commit.voters_mask)},
+                    {"old", count(commit.stored_by_mask & commit.outgoing_voters_mask)},
+                    {"old_all", count(commit.outgoing_voters_mask)}}));
+}
+
 std::vector<SummaryItem> ItemsOfIntervals(const SummaryContext& context,
                                           std::span<const RunInterval> intervals) {
     return IntervalReader(context).Tell(intervals);
@@ -936,8 +933,10 @@ std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cl
                server.node().role() == Role::kFollower && server.node().leader() == leader &&
                server.node().current_term() == term;
     });
+    const Cluster earlier = context.states.After(last->event);
     if (last->weight > SummaryItem::Weight::kContext || followers.empty() ||
-        context.states.After(last->event).now() == end.now())
+        earlier.now() == end.now() || earlier.leader() != leader ||
+        earlier.server(*leader).node().current_term() != term)
         return {};
     const auto say = [&](const MsgId& text) {
         return FormatText(text, {{"leader", PrintServer(*leader)},

@@ -629,17 +629,12 @@ bool BeginsPanel(const OutlineFact& item, std::span<const OutlineFact> panel,
            options.end_of_input(panel.back().event) < item.event;
 }
 
-// Describes `items` in at most two sentences. The last item, which the picture shows, gets its own.
+// Describes `items` without the messages and the changed rules that caused them.
 LocalizedText TextOfPanel(std::span<const OutlineFact> items) {
-    LocalizedText lead;
-    for (const OutlineFact& item : items.first(items.size() - 1))
-        lead = JoinSentences(lead, DescribeFact(item).WithExplanation());
-    const FactText last = DescribeFact(items.back());
-    const auto as_one = [](const LocalizedText& text) {
-        return text.empty() ? text : JoinAsClauses({text});
-    };
-    return lead.empty() ? JoinSentences(as_one(last.sentence), as_one(last.explanation))
-                        : JoinSentences(as_one(lead), as_one(last.WithExplanation()));
+    LocalizedText text;
+    for (const OutlineFact& item : items)
+        text = JoinSentences(text, DescribeFact(item).WithExplanation());
+    return text;
 }
 
 SummaryStep StepOf(std::span<const OutlineFact> items, EventId first_event,

@@ -2,12 +2,11 @@
 #include "raft/explain/summary/summary.h"
 
 #include <algorithm>
-#include <cctype>
+#include <array>
 
 #include "raft/explain/summary/outline.h"
 #include "raft/explain/summary/summary_item.h"
-#include "raft/sim/commands/protocol_commands.h"
-#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/types/print.h"
 
 namespace raft::explain {
@@ -80,29 +79,61 @@ void DropRepeatedSnapshots(std::vector<Fact>& list) {
     });
 }
 
+// Returns the last event of the last action up to `last_event`, or of the setup.
+EventId EndOfLastAction(History& history, EventId last_event) {
+    const HistoryCursor end =
+        history.CursorOf(history.branch(), last_event).value_or(history.cursor());
+    Position position = history.StartOf(end.branch);
+    for (const HistoryAction* action : ActionsTo(history, end)) {
+        if (IsAction(action->command)) position = std::max(position, action->position_after);
+    }
+    return history.At({end.branch, position}).last_event();
+}
+
 // Returns the event after which the summary reads the run. Replaying is slower than running, so a
 // long run without a violation is read only from `kLeadEventsMax` events before its last action.
-EventId StartOfReplay(History& history, EventId after_event, EventId last_event) {
+EventId StartOfReplay(History& history, StateFinder& states, EventId after_event,
+                      EventId last_event) {
     constexpr EventId kLeadEventsMax = 200'000;
-    if (last_event - after_event <= kLeadEventsMax) return after_event;
-    const auto end = history.CursorOf(history.branch(), last_event);
-    if (!end || !history.At(*end).violations().empty()) return after_event;
-    Position last_action = history.StartOf(end->branch);
-    for (const BranchId branch : history.PathTo(end->branch)) {
-        const Position limit = std::min(end->position, history.EndPositionOn(branch, end->branch));
-        for (const HistoryAction& action : history.branches()[branch].actions) {
-            if (action.position_after <= limit)
-                last_action = std::max(last_action, action.position_after);
-        }
-    }
-    const EventId event = history.At({end->branch, last_action}).last_event();
+    if (last_event - after_event <= kLeadEventsMax ||
+        !states.After(last_event).violations().empty())
+        return after_event;
+    const EventId event = EndOfLastAction(history, last_event);
     return std::max(after_event, event - std::min(event, kLeadEventsMax));
 }
 
-FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_event) {
+// Returns the event at which the summary ends. If the cluster is left without a stable leader, that
+// is the report of the stall, because the elections after it only repeat those before.
+EventId EndOfReplay(History& history, StateFinder& states, EventId after_event,
+                    EventId last_event) {
+    const Cluster end = states.After(last_event);
+    const StallDetector& stalls = end.simulation().stall_detector;
+    if (!end.violations().empty() ||
+        !(stalls.reported_no_leader() || stalls.LeaderChurnContinues(end.simulation())))
+        return last_event;
+    const auto is_reported = [&](const Cluster& now) {
+        return now.simulation().stall_detector.count() == stalls.count();
+    };
+    const EventId from = std::max(after_event, EndOfLastAction(history, last_event));
+    if (is_reported(states.After(from))) return last_event;
+    return states.First(states.SkipAhead(from, last_event, is_reported), last_event, is_reported)
+        .last_event();
+}
+
+// Whether `fact` is a stall that the timing or the losses of the cluster's setup can explain.
+bool IsStallOfTiming(const Fact& fact) {
+    using enum StallCause;
+    const auto* const stalled = fact.As<facts::Stalled>();
+    return stalled != nullptr &&
+           std::ranges::count(std::array{kShortTimeout, kSlowRoundTrip, kSlowDisks, kLossyLink},
+                              stalled->stall.cause) > 0;
+}
+
+FactsOfRange CollectFacts(History& history, StateFinder& states, EventId after_event,
+                          EventId last_event) {
     using namespace facts;
-    FactsOfRange range{.after_event = StartOfReplay(history, after_event, last_event),
-                       .last_event = last_event};
+    FactsOfRange range{.after_event = StartOfReplay(history, states, after_event, last_event),
+                       .last_event = EndOfReplay(history, states, after_event, last_event)};
     ReplayFacts(history, range);
     std::vector<Fact> list;
     for (const Fact& fact : range.log.milestones()) {
@@ -111,16 +142,12 @@ FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_ev
             continue;
         list.push_back(fact);
     }
-    // Timing settings are mentioned only if they have caused a stall.
-    const bool tells_timing = std::ranges::any_of(list, [](const Fact& fact) {
-        return fact.Is<Stalled>() &&
-               (fact.As<Stalled>()->stall.cause == StallCause::kShortTimeout ||
-                fact.As<Stalled>()->stall.cause == StallCause::kSlowRoundTrip);
-    });
+    // The settings of time 0 are the initial state, and are mentioned only to explain a stall.
+    const bool tells_setup = std::ranges::any_of(list, IsStallOfTiming);
     for (const Fact& fact : range.log.minor_facts()) {
+        const bool is_timing = fact.Is(Acted::Kind::kTiming) || fact.Is(Acted::Kind::kOther);
         if (fact.Is<Voted>() || fact.is_anomaly() || fact.Is(Acted::Kind::kHold) ||
-            (fact.Is(Acted::Kind::kTiming) && tells_timing) ||
-            (fact.Is<Acted>() && fact.As<Acted>()->command.Is<SetBug>()))
+            (is_timing && (tells_setup || fact.at > 0)))
             list.push_back(fact);
     }
     list.insert(list.end(), range.facts.begin(), range.facts.end());
@@ -150,34 +177,65 @@ FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_ev
 // Divides `range` into intervals. The writes at `split_events` begin additional ones.
 std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& states,
                                      std::span<const EventId> split_events) {
-    const auto committed_in = [](const Cluster& state) {
-        return state.simulation().safety_monitor.committed_log().last_index();
-    };
     std::vector<RunInterval> intervals;
     Cluster start = states.After(range.after_event);
     if (!start.Knows(Knowledge::kInternals)) return intervals;
-    Index committed = committed_in(start);
+    Cluster before = start;
     auto first = range.facts.begin();
     for (auto fact = first; fact != range.facts.end(); ++fact) {
         if (fact->event <= start.last_event() ||
             !(BeginsInterval(*fact) || std::ranges::count(split_events, fact->event) > 0))
             continue;
         intervals.push_back(
-            {std::move(start),
+            {std::move(before),
+             std::move(start),
              states.Before(fact->event),
              {first, fact},
-             committed,
              fact->Is<facts::Crashed, facts::Elected>() || fact->Is(facts::Acted::Kind::kCut)});
-        committed = committed_in(intervals.back().end);
+        before = intervals.back().end;
         start = states.After(fact->event);
         first = fact;
     }
-    intervals.push_back({std::move(start),
+    intervals.push_back({std::move(before),
+                         std::move(start),
                          states.After(range.last_event),
                          {first, range.facts.end()},
-                         committed,
                          true});
     return intervals;
+}
+
+// Keeps the first two of `elections`, which show how the servers depose each other, and replaces
+// the items from there to the last one, except failures and the stall that it may complete.
+void ShortenChurn(std::span<const Fact* const> elections, StateFinder& states,
+                  std::vector<SummaryItem>& items) {
+    constexpr std::size_t kToldCount = 2;
+    if (elections.size() < kToldCount + 2) return;
+    const Fact& last = *elections.back();
+    const EventId end_of_cycle = states.After(elections[kToldCount - 1]->event).last_event();
+    std::erase_if(items, [&](const SummaryItem& item) {
+        return item.event > end_of_cycle && item.event <= last.event &&
+               item.weight != SummaryItem::Weight::kFailure;
+    });
+    items.push_back(
+        {.weight = SummaryItem::Weight::kResult,
+         .event = last.event,
+         .title = _("No stable leader"),
+         .brief = FormatText(
+             _("Another {n} leaders were elected, the last being {server} in term {term}."),
+             {{"n", elections.size() - kToldCount},
+              {"server", PrintServer(last.server())},
+              {"term", last.term}})});
+}
+
+// Calls `ShortenChurn` for the elections that follow each other without any action but requests.
+void ShortenChurns(const SummaryContext& context, std::vector<SummaryItem>& items) {
+    std::vector<const Fact*> elections;
+    for (const Fact& fact : context.facts) {
+        if (fact.Is<facts::Elected>()) elections.push_back(&fact);
+        if (fact.is_action() && !fact.Is<facts::Requested>())
+            ShortenChurn(std::exchange(elections, {}), context.states, items);
+    }
+    ShortenChurn(elections, context.states, items);
 }
 
 // Returns the items in order of time.
@@ -192,6 +250,7 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
         if (item.is_commit) item.event = context.states.Before(item.event).last_event() + 1;
     }
     std::ranges::move(ItemsOfFacts(context), std::back_inserter(items));
+    ShortenChurns(context, items);
     std::ranges::stable_sort(items, {}, &SummaryItem::event);
     if (range.has_violation) {
         std::erase_if(items, [&](const SummaryItem& one) { return one.event > range.last_event; });
@@ -282,7 +341,7 @@ std::size_t StepCountFor(SummaryItem::Weight weight) {
 // does nothing if they do not fit there or, unless `may_hide`, if that step undoes one of them.
 bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide) {
     constexpr std::size_t kItemsMax = 4;
-    // The notice of an omission takes the place of a step's clauses.
+    // The notice of an omission takes the place of a step's causes.
     if (drafts[i].follows_omission || (i + 1 < drafts.size() && drafts[i + 1].follows_omission))
         return false;
     std::vector<SummaryItem> merged = drafts[i].items;
@@ -353,15 +412,12 @@ std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
 
 LocalizedText TextOfStep(const StepDraft& draft) {
     const SummaryItem& last = draft.follows_omission ? draft.main : draft.items.back();
-    const LocalizedText result =
-        JoinAsClauses({last.sentence.empty() ? last.brief : last.sentence});
+    const LocalizedText& result = last.sentence.empty() ? last.brief : last.sentence;
     if (draft.follows_omission) return JoinSentences(_("Some earlier steps are omitted."), result);
-    std::vector<LocalizedText> causes;
-    causes.reserve(draft.items.size());
-    for (const SummaryItem& item : draft.items) causes.push_back(item.brief);
-    causes.pop_back();
-    if (!causes.empty()) return JoinSentences(JoinAsClauses(causes), result);
-    return last.reason.empty() ? result : JoinSentences(result, JoinAsClauses({last.reason}));
+    LocalizedText causes;
+    for (const SummaryItem& item : std::span(draft.items).first(draft.items.size() - 1))
+        causes = JoinSentences(causes, item.brief);
+    return causes.empty() ? JoinSentences(result, last.reason) : JoinSentences(causes, result);
 }
 
 // Advances `state` to the last input in which a server applies an entry, so that the picture shows
@@ -417,81 +473,7 @@ Summary SummaryOfOutline(const FactLog& log, EventId after_event, StateFinder& s
             .shows_commit_indexes = true};
 }
 
-// Lowercases the first letter of the sentence at `start`, unless its first word is a name.
-void LowerFirstWord(std::string& text, std::size_t start) {
-    // A name, such as "S1" or "CheckQuorum", has a digit or a second capital.
-    const bool is_word =
-        text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-", start + 1) == text.find(' ', start);
-    if (is_word && start < text.size())
-        text[start] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[start])));
-}
-
-// Replaces the full stops within `text` with semicolons, except in a quoted key or value.
-void JoinWithSemicolons(std::string& text) {
-    constexpr std::string_view kWideStop = "。";
-    bool is_quoted = false;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        if (text[at] == '"') is_quoted = !is_quoted;
-        if (is_quoted) continue;
-        if (text.compare(at, kWideStop.size(), kWideStop) == 0) {
-            text.replace(at, kWideStop.size(), "；");
-        } else if (text.compare(at, 2, ". ") == 0) {
-            text[at] = ';';
-            LowerFirstWord(text, at + 2);
-        }
-    }
-}
-
-// Returns "S1 " if that server alone is the subject of `sentence` and begins it in each language,
-// or else nothing.
-std::string SubjectOfSentence(const LocalizedText& sentence) {
-    const std::string text = sentence.english();
-    const std::size_t end = text.find_first_not_of("0123456789", 1);
-    const bool has_one = text.starts_with('S') && end > 1 && end == text.find(' ') &&
-                         text.compare(end, 5, " and ") != 0 && text.compare(end, 4, " to ") != 0;
-    std::string subject = has_one ? text.substr(0, end + 1) : "";
-    for (std::size_t i = 0; i < Languages().size(); ++i) {
-        if (!sentence.In(static_cast<Language>(i)).starts_with(subject)) return "";
-    }
-    return subject;
-}
-
-// Turns `sentence` into a clause: removes its full stops, a leading `known_subject` and, unless
-// `is_first`, its initial capital.
-LocalizedText AsClause(const LocalizedText& sentence, bool is_first,
-                       std::string_view known_subject = "") {
-    LocalizedText clause;
-    for (std::size_t i = 0; i < Languages().size(); ++i) {
-        std::string text = sentence.In(static_cast<Language>(i));
-        for (const std::string_view stop : {".", "。"}) {
-            if (text.ends_with(stop)) text.resize(text.size() - stop.size());
-        }
-        JoinWithSemicolons(text);
-        if (text.starts_with(known_subject)) text.erase(0, known_subject.size());
-        // In Chinese, a Latin word is always a name.
-        if (!is_first && !sentence.In(static_cast<Language>(i)).ends_with("。"))
-            LowerFirstWord(text, 0);
-        clause.Write(static_cast<Language>(i), std::move(text));
-    }
-    return clause;
-}
-
 }  // namespace
-
-LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences, const MsgId& last_joint) {
-    LocalizedText clauses = AsClause(sentences.front(), /*is_first=*/true);
-    // Two clauses with the same subject name it once: "S1 resumed, and stepped down."
-    std::string subject = SubjectOfSentence(sentences.front());
-    if (sentences.size() != 2 || subject != SubjectOfSentence(sentences.back()) ||
-        sentences.front().english().find_first_of(":;") != std::string::npos)
-        subject.clear();
-    for (std::size_t i = 1; i < sentences.size(); ++i) {
-        clauses = FormatText(
-            i + 1 < sentences.size() ? _("{clause}, {next}") : last_joint,
-            {{"clause", clauses}, {"next", AsClause(sentences[i], /*is_first=*/false, subject)}});
-    }
-    return FormatText(_("{what}."), {{"what", clauses}});
-}
 
 HistoryCursor StateFinder::CursorAfter(EventId event) {
     const HistoryCursor start{history_.branch(), history_.StartOf(history_.branch())};
@@ -507,11 +489,14 @@ Cluster StateFinder::Before(EventId event) {
     return After(std::min(After(event).rounds().start(StepSize::kInput).event, event - 1));
 }
 
-std::vector<Message> StateFinder::MessagesOf(EventId event, MessageFate fate) {
+std::vector<Event> StateFinder::EventsOf(EventId event) {
     const EventId first = Before(event).last_event() + 1;
-    const EventId last = After(event).last_event();
+    return history_.Events(history_.branch(), first, After(event).last_event());
+}
+
+std::vector<Message> StateFinder::MessagesOf(EventId event, MessageFate fate) {
     std::vector<Message> messages;
-    for (const Event& one : history_.Events(history_.branch(), first, last)) {
+    for (const Event& one : EventsOf(event)) {
         const auto* const transit = std::get_if<MessageEvent>(&one.body);
         if (transit != nullptr && transit->fate == fate) messages.push_back(transit->message);
     }
@@ -549,9 +534,9 @@ EventId StateFinder::SkipAhead(EventId from, EventId to,
 Summary Summarize(History& history, EventId after_event, EventId last_event,
                   std::span<const EventId> told_actions) {
     if (after_event >= last_event) return {};
-    const FactsOfRange range = CollectFacts(history, after_event, last_event);
     StateFinder states(history);
-    SummaryContext context{states, range.facts};
+    const FactsOfRange range = CollectFacts(history, states, after_event, last_event);
+    SummaryContext context{states, range.facts, range.last_event};
     const Cluster start = states.After(0);
     for (const Server& server : start.servers())
         context.last_given_term =
@@ -574,6 +559,8 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         .shows_logs = context.shows_logs,
         .shows_messages = !context.shows_logs && context.tells_rounds,
         .shows_commit_indexes = context.shows_logs && (context.is_plain || range.has_violation),
+        .shows_next_indexes = std::ranges::any_of(
+            drafts, [](const StepDraft& draft) { return draft.main.is_about_next_index; }),
         .shows_values = std::ranges::any_of(range.facts, ConcernsValues) ||
                         (!drafts.empty() && drafts.back().main.is_about_values) ||
                         (context.shows_logs && context.is_plain)};

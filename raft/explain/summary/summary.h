@@ -18,7 +18,7 @@ struct SummaryStep {
     EventId last_event = 0;
     Micros at = 0;          // The time of `last_event`.
     LocalizedText title{};  // "S3 catches up". Two steps may have the same title.
-    LocalizedText text{};   // One or two sentences; in the outline of a counterexample, up to six.
+    LocalizedText text{};   // Its causes, if any, and then its result: a few whole sentences.
     // What correct Raft does instead, if a changed rule takes effect in this step; otherwise empty.
     LocalizedText correct_text{};
     // Marks the step's main change: a box around entries, a note on servers, or arrows between
@@ -32,12 +32,14 @@ struct Summary {
     bool shows_logs = false;            // If false, the run is about elections: draw the ring.
     bool shows_messages = false;        // Some steps are the rounds of an election.
     bool shows_commit_indexes = false;  // It matters which servers know of a commit.
+    bool shows_next_indexes = false;    // A leader searches for the end of a common prefix.
     bool shows_values = false;          // The state machines matter, as for a read or a retry.
 };
 
 // Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
-// times. A violation ends the summary. There are about four steps, and none if nothing notable has
-// happened. Only a counterexample that was saved as a script can have more than eight.
+// times. It ends at a violation, or at a stall that lasts to the end. There are about four steps,
+// and none if nothing notable has happened. Only a counterexample that was saved as a script can
+// have more than eight.
 //
 // `told_actions` are the sorted events of actions that the caller describes itself. Later steps
 // repeat such an action only if they explain it. To keep the order of time, a step is split at any

@@ -19,7 +19,7 @@ namespace raft::explain {
 
 struct SummaryItem {
     // How much an item deserves a step of its own, in ascending order. An item that gets no step is
-    // left out if it `is_optional`, and otherwise becomes a clause of the next step.
+    // left out if it `is_optional`, and otherwise is mentioned in the next step.
     enum class Weight : std::uint8_t {
         kAside,       // A picture would show little, as for a changed setting.
         kMinor,       // Not needed to follow the run, such as a client's request to read.
@@ -35,7 +35,7 @@ struct SummaryItem {
     Weight weight = Weight::kAside;
     EventId event = 0;  // The texts and the mark describe the state after this event.
     LocalizedText title{};
-    LocalizedText brief{};     // A sentence that can become a clause.
+    LocalizedText brief{};     // A short sentence, which a later step can begin with.
     LocalizedText sentence{};  // If not empty, it replaces `brief` at the end of a step.
     LocalizedText reason{};    // A further sentence, for a step that has room.
     std::optional<Annotation> mark{};
@@ -43,6 +43,7 @@ struct SummaryItem {
     EventId undoes = 0;
     bool is_commit = false;        // It reports the commit of client commands.
     bool is_about_values = false;  // Its effect is visible only in the state machines.
+    bool is_about_next_index = false;
 
     [[nodiscard]] bool is_optional() const {
         return weight == Weight::kMinor || weight == Weight::kReplyRound ||
@@ -59,7 +60,8 @@ class StateFinder {
     // earlier than the end of the setup.
     [[nodiscard]] Cluster After(EventId event);
     [[nodiscard]] Cluster Before(EventId event);
-    // Returns the messages that had this `fate` in the input that emitted `event`.
+    // Return the events of the input that emitted `event`, or its messages that had this `fate`.
+    [[nodiscard]] std::vector<Event> EventsOf(EventId event);
     [[nodiscard]] std::vector<Message> MessagesOf(EventId event, MessageFate fate);
     // Returns the state at the end of the branch, which may lie beyond the summary.
     [[nodiscard]] Cluster Last();
@@ -82,6 +84,7 @@ class StateFinder {
 struct SummaryContext {
     StateFinder& states;
     std::span<const Fact> facts;  // Ordered by `Fact::event`.
+    EventId last_event = 0;       // The end of the range.
     Term last_given_term = 0;     // The highest term of any entry at the end of the setup.
     bool shows_logs = false;
     bool is_plain = false;      // The run is one election, or writes that simply commit.
@@ -101,10 +104,12 @@ struct SummaryContext {
 
 // A part of a run without a won election, a snapshot, or any action other than a write.
 struct RunInterval {
+    // The state before the input that began it, and the state after. Whatever an item says has
+    // happened in the interval must be absent from `before`.
+    Cluster before;
     Cluster start;
     Cluster end;
     std::span<const Fact> facts{};
-    Index committed_before = 0;   // The highest index that any server had committed at `start`.
     bool is_interrupted = false;  // A crash, a cut, a won election or the run's end follows.
 };
 
@@ -145,9 +150,7 @@ void ExtendBox(Annotation& box, NodeId server, Index first, Index last);
                                          Index last);
 // Whether the result of `VotersWith` is a majority of the latest configuration of `leader`.
 [[nodiscard]] bool IsOnMajority(const Cluster& state, NodeId leader, Index index);
-inline constexpr MsgId kJointWithAnd = _("{clause}, and {next}");
-// Returns one sentence that has `sentences` as its clauses.
-[[nodiscard]] LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences,
-                                          const MsgId& last_joint = kJointWithAnd);
+// Boxes the entries on the voters that the leader has counted for `commit`: "counted: 2 of 3".
+[[nodiscard]] Annotation BoxAroundCounted(const CommitAdvanced& commit, Index first, Index last);
 
 }  // namespace raft::explain

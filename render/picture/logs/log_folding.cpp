@@ -35,11 +35,8 @@ class LogFolder {
             edges_.insert({node.log().first_index(), node.log().last_index() + 1});
             if (server.up() && !HidesCommitment(view))
                 commit_edges_.insert(node.commit_index() + 1);
-            if (const raft::Progress* const progress = LeaderProgressOf(view, node.id());
-                progress != nullptr && scene.shows_progress) {
-                edges_.insert({progress->match_index, progress->match_index + 1,
-                               progress->next_index, progress->next_index + 1});
-            }
+            if (const auto next_index = NextIndexOfRepair(view, node.id()))
+                edges_.insert({*next_index, *next_index + 1});
         }
         edges_.insert(commit_edges_.begin(), commit_edges_.end());
         edges_.insert(scene.committed_index + 1);
@@ -97,6 +94,8 @@ class LogFolder {
             const Index last = std::max(node->log().last_index(), scene_.oldest_index);
             width = std::max(
                 width, ColumnLeftX(row, last + 1) + WidthOfRowLabel(view_, metrics_, node->id()));
+            if (const auto next_index = NextIndexOfRepair(view_, node->id()))
+                width = std::max(width, ColumnLeftX(row, *next_index) + kNextIndexLabelWidth);
         }
         return width + scene_.state_width;
     }
@@ -104,6 +103,7 @@ class LogFolder {
   private:
     static constexpr float kCellWidthMin = 26;
     static constexpr float kCellWidthMax = 130;
+    static constexpr float kNextIndexLabelWidth = 72;
 
     // Records the ends of annotated ranges, which all panels then avoid folding.
     void NoteRanges(const raft::sim::ScreenTargets& targets) {

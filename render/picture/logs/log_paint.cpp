@@ -226,12 +226,27 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene
     DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
 }
 
+// Points at the column of `next_index` from below, and names the mark beside it.
+void DrawNamedNextIndex(const Theme& theme, Canvas& canvas, const LogScene& scene,
+                        const LogRowLayout& row, Index next_index) {
+    if (next_index < row.first_index) return;
+    const Vec2 center{(ColumnLeftX(row, next_index) + ColumnLeftX(row, next_index + 1)) / 2,
+                      row.top_left.y + row.cell_height + scene.progress_strip_height / 2};
+    DrawNext(canvas, theme, center, kProgressMarkSize);
+    canvas.Text(center + Vec2{kProgressMarkSize, 0}, "nextIndex", {theme.accent, scene.font_size});
+}
+
 // Draws the leader's matchIndex and nextIndex for a server below its log. Column `crossed_index`
 // has no label, because the line of a comparison runs there.
 void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log,
                   std::optional<Index> crossed_index) {
     const Theme& theme = view.theme;
     const LogRowLayout& row = log.row_layout;
+    if (view.style.labels_in_place) {
+        if (const auto next_index = NextIndexOfRepair(view, log.server->id()))
+            DrawNamedNextIndex(theme, canvas, scene, row, *next_index);
+        return;
+    }
     const raft::Progress* const progress = LeaderProgressOf(view, log.server->id());
     // The slides of one cluster share their scene, but not their marks.
     if (progress == nullptr || !view.Shows(Part::kProgress)) return;

@@ -172,7 +172,10 @@ class LogLayouter {
         LogRowLayout& row = scene_.row;
         LogColumns own;
         MeasureLogs(view_, own);
-        if (scene_.shows_progress) own.last_index += 1;
+        for (const Slot slot : ShownSlots(view_)) {
+            if (const auto next_index = NextIndexOfRepair(view_, NodeAt(slot)))
+                own.last_index = std::max(own.last_index, *next_index);
+        }
         MeasureAnnotations(view_, metrics_, own);
         row.first_index = scene_.oldest_index = view_.cluster.omitted_entry_count() + 1;
         scene_.last_index = std::max(own.last_index, row.first_index);
@@ -200,9 +203,6 @@ class LogLayouter {
         row.top_left.x = scene_.left + columns_.name_width + 3 * head.padding;
         scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
         FoldColumns(view_, metrics_, area_.max.x, scene_);
-        const std::vector<std::size_t> sides = PartitionSidesOf(view_.cluster);
-        if (!sides.empty() && std::ranges::count(columns_.partitions, sides) == 0)
-            columns_.partitions.push_back(sides);
         view_.report->labels_in_place = true;
         if (scene_.state_left + scene_.state_width <= area_.max.x + 1) return true;
         view_.report->fit_error = _("the logs do not fit at this width; choose a wider figure");
@@ -430,7 +430,9 @@ class LogLayouter {
             row.cell_height = shows_commands_ ? kPrintedCellHeight : kPrintedTermHeight;
             if (style_.labels_in_place) row.cell_height = kLabeledCellHeight;
             row.fonts.min_term = theme_.font_size.small;
-            scene_.progress_strip_height = scene_.shows_progress ? kPrintedStripHeight : 0;
+            if (scene_.shows_progress)
+                scene_.progress_strip_height =
+                    style_.labels_in_place ? font_size : kPrintedStripHeight;
             row.row_pitch = row.cell_height + scene_.progress_strip_height + kPrintedRowGap;
             tab_room = WantedTabRoom();
         } else {
@@ -872,15 +874,8 @@ class LogLayouter {
         view_.report->background_rects.clear();
     }
 
-    // Returns the side of server `slot` in each of `LogColumns::partitions`.
-    [[nodiscard]] std::vector<std::size_t> SidesOf(Slot slot) const {
-        std::vector<std::size_t> sides;
-        for (const auto& partition : columns_.partitions)
-            sides.push_back(partition[std::min<std::size_t>(slot, partition.size() - 1)]);
-        return sides;
-    }
-
-    // Stacks the rows of the shown servers, ordered by `SidesOf` and then by server number.
+    // Stacks the rows of the shown servers by their numbers. Labeled rows are grouped by the sides
+    // of a partition, so that a line can separate them.
     void PlaceRows() {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
@@ -893,10 +888,13 @@ class LogLayouter {
         const LogColumns& tabs = is_printed_ ? own_columns_ : columns_;
         ForgetAnchors();
         std::vector<Slot> slots = ShownSlots(view_);
-        std::ranges::stable_sort(slots, {}, [&](Slot slot) { return SidesOf(slot); });
+        const std::vector<std::size_t> sides =
+            style_.labels_in_place ? PartitionSidesOf(view_.cluster) : std::vector<std::size_t>{};
+        const auto side_of = [&](Slot slot) { return sides.empty() ? 0 : sides[slot]; };
+        std::ranges::stable_sort(slots, {}, side_of);
         for (const Slot slot : slots) {
             const Server& server = view_.cluster.servers()[slot];
-            if (!scene_.logs.empty() && SidesOf(slot) != SidesOf(slots[scene_.logs.size() - 1]))
+            if (!scene_.logs.empty() && side_of(slot) != side_of(slots[scene_.logs.size() - 1]))
                 row.top_left.y += kPartitionRoom;
             if (tabs.overwritten_servers.contains(server.id())) row.top_left.y += motion_.tab_room;
             row.earlier = earlier_logs[slot];
@@ -1025,6 +1023,14 @@ const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower) 
     const auto leader = view.cluster.leader();
     const auto* leader_state = leader ? view.cluster.server(*leader).node().leading() : nullptr;
     return leader_state != nullptr ? leader_state->ProgressOf(follower) : nullptr;
+}
+
+std::optional<Index> NextIndexOfRepair(const View& view, raft::NodeId follower) {
+    const raft::Progress* const progress = LeaderProgressOf(view, follower);
+    if (progress == nullptr || !view.Shows(Part::kProgress)) return {};
+    const raft::Log& leader_log = view.cluster.server(*view.cluster.leader()).node().log();
+    if (view.cluster.server(follower).node().log().Matches(leader_log.last())) return {};
+    return progress->next_index;
 }
 
 void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {

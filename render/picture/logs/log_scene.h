@@ -129,6 +129,9 @@ void MeasureLogs(const View& view, LogColumns& columns);
                                        const std::string& number);
 // Returns what the leader knows about `follower`; null if there is no leader, or it knows nothing.
 [[nodiscard]] const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower);
+// Returns the leader's nextIndex for `follower` if that is shown and the follower lacks entries.
+// With `PictureStyle::labels_in_place`, no other progress is drawn.
+[[nodiscard]] std::optional<raft::Index> NextIndexOfRepair(const View& view, raft::NodeId follower);
 // Reports where the server and the slots of `log` are, for annotations.
 void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log);
 

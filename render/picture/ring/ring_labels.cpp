@@ -174,6 +174,19 @@ void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
     label.lines.back().has_changed = is_new;
 }
 
+// Adds "2 votes" for a candidate. A joint configuration has no single count.
+void AddVoteCount(const View& view, const Server& server, RingLabel& label) {
+    const raft::VoteReplies* const votes = server.node().candidate_votes();
+    const raft::Configuration& configuration = server.node().configuration();
+    if (!server.up() || votes == nullptr || configuration.joint()) return;
+    const auto count = std::ranges::count_if(configuration.voters, [&](raft::NodeId id) {
+        return votes->ResponseOf(id) == raft::VoteResponse::kYes;
+    });
+    const raft::MsgId text = count == 1 ? _("1 vote") : _("{count} votes");
+    label.lines.push_back(
+        {view.translator.Say(text, {{"count", std::to_string(count)}}), view.theme.text, true});
+}
+
 void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
     const raft::NodeOptions& options = server.node().options();
     const bool is_leader = server.node().leading() != nullptr;
@@ -205,6 +218,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
             label.lines.push_back({view.Say(_("leader")), theme.text});
         if (const std::string role = RoleLabel(view, server); !role.empty())
             label.lines.push_back({role, server.up() ? theme.text : theme.alarm});
+        if (view.Shows(ScreenPart::kVotes)) AddVoteCount(view, server, label);
         for (std::string& line : NoteLinesOf(view, server.id()))
             label.lines.push_back({std::move(line), theme.text, true});
         // A small disc has its name outside, in the place that this label takes.

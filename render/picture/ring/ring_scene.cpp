@@ -49,11 +49,9 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
     const float compact_side = 42 + 22 * static_cast<float>(spec.server_count);
     spec.is_compact = style.labels_in_place && side >= compact_side;
     if (style.labels_in_place) {
-        auto& partitions = style.shared_log_columns->partitions;
-        if (partitions.empty() && !spec.partition_sides.empty())
-            partitions = {spec.partition_sides};
-        if (!partitions.empty() && partitions[0].size() == spec.server_count)
-            spec.seating_sides = partitions[0];
+        std::vector<std::size_t>& sides = style.shared_log_columns->seating_sides;
+        if (sides.empty()) sides = spec.partition_sides;
+        if (sides.size() == spec.server_count) spec.seating_sides = sides;
     }
     if (style.can_move_servers &&
         view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))

@@ -55,4 +55,9 @@ ask "state"
 exec 3>&-
 wait "$pid"
 
+# The panels of a figure share the memory of their run.
+printf 'cluster 5\nrun until leader\nload 100/s\nrun 720s\n' >"$folder/long.raft"
+"$program" render "$folder/long.raft" --summary -o "$folder/long.svg" >/dev/null ||
+    fail "a long run has no figure of its summary"
+
 exit $((failures > 0))

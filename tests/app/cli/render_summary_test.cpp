@@ -42,6 +42,24 @@ std::string SummaryScriptOf(const std::string& script, const Lines& flags = {}) 
     return folder.Read("it's saved.raft").value();
 }
 
+// Returns the SVG of the summary of `script`.
+std::string FigureOf(const std::string& script) {
+    const exports::TemporaryFolder folder;
+    REQUIRE(WriteFileAtomically(folder.PathOf("run.raft"), script).ok());
+    REQUIRE(cli::RunProgram(
+                {"render", folder.PathOf("run.raft"), "--summary", "-o", folder.PathOf("run.svg")},
+                {}) == 0);
+    return folder.Read("run.svg").value();
+}
+
+std::size_t CountOf(const std::string& svg, const std::string& label) {
+    std::size_t count = 0;
+    for (auto at = svg.find(">" + label + "<"); at != svg.npos;
+         at = svg.find(">" + label + "<", at + 1))
+        count += 1;
+    return count;
+}
+
 render::views::SummaryFigure SummaryOf(const std::string& script) {
     session::Workspace workspace = PlayedToEnd(script);
     return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
@@ -145,6 +163,31 @@ TEST_CASE("render --summary: it adds no mark that the flags omit, and names an e
     };
     CHECK(HasSubstring(warning_from("5s"), "the run ends at 300.0 ms"));
     CHECK(HasSubstring(warning_from("290ms"), "from 290.0 ms to 300.0 ms"));
+}
+
+TEST_CASE("render --summary: the figures of a first lecture show their reason") {
+    const auto demo = [](const std::string& name) {
+        return FigureOf(ReadWholeFile("tests/paper/demos/" + name + ".raft").value());
+    };
+    CHECK(HasSubstring(demo("one-write"), ">counted:"));
+    CHECK(CountOf(demo("split-vote"), "2 votes") >= 2);
+    // Both followers before and after the search, and then the one that is not repaired yet.
+    CHECK(CountOf(demo("log-repair"), "nextIndex") == 5);
+}
+
+TEST_CASE("render --summary: a panel without a partition has its rows in order") {
+    const std::string svg = FigureOf(
+        "cluster 3\ntimeout S2\nrun 100ms\nisolate S2\nput x 1 to S2\nrun 20ms\ntimeout S1\nrun "
+        "50ms\nput y 2 to S1 as C2\nrun 100ms\n" +
+        kHeal);
+    CHECK(svg.rfind(">S1<") < svg.rfind(">S2<"));
+    CHECK(svg.rfind(">S2<") < svg.rfind(">S3<"));
+}
+
+TEST_CASE("render --summary: the alt text folds a long log") {
+    const std::string svg =
+        FigureOf("cluster 3\ntimeout S1\nrun 100ms\nload 100/s for 5s\nrun 6s\n");
+    CHECK(HasSubstring(svg, "S1: 1×500;"));
 }
 
 }  // namespace app::render_summary_test

@@ -550,7 +550,7 @@ TEST_CASE("slides: a summary's mark is drawn as far as the slide shows its targe
     const exports::Deck deck = DeckOf(part);
     CHECK(deck.warnings.empty());
     CHECK(std::ranges::any_of(deck.slides, [](const exports::Slide& slide) {
-        return Has(slide.figure.alt_text, "entry 1 on S1 and S2: ");
+        return Has(slide.figure.alt_text, "entry 1 on S2: from S1");
     }));
     part.views = {views::ViewById("ring")};
     CHECK(DeckOf(part).warnings.empty());

@@ -1,4 +1,4 @@
-// What each clause, title and label of a summary claims. This shares no code with the summary.
+// What each sentence, title and label of a summary claims. This shares no code with the summary.
 #pragma once
 
 #include "raft/explain/events/translator.h"
@@ -37,11 +37,6 @@ bool Befalls(const Scene& s) {
 }
 
 inline constexpr Claim kActionClaims[] = {
-    {"The link between {a} and {servers} had a latency of {time} ms",
-     [](const Scene& s) {
-         return WasCommanded(s, "latency " + s.values.at("a") + " " + s.values.at("servers") + " " +
-                                    std::to_string(s.Number("time")) + "ms");
-     }},
     {"{a}'s {message} to {servers} was dropped", Befalls<MessageFate::kDropped>},
     {"{a}'s {message} to {servers} was duplicated", Befalls<MessageFate::kDuplicated>},
     {"{servers} crashed",
@@ -70,7 +65,14 @@ inline constexpr Claim kActionClaims[] = {
                 s.values.at("entries") ==
                     EntriesByIndex(first, CommittedIn(s.now()).last_index()).english();
      }},
-    {"{a} paused", [](const Scene& s) { return s.now().server(s.a()).paused(); }},
+    {"{a} paused",
+     [](const Scene& s) {
+         return !s.before().server(s.a()).paused() && s.now().server(s.a()).paused();
+     }},
+    {"The network was healed",
+     [](const Scene& s) {
+         return s.before().network().has_cuts() && !s.now().network().has_cuts();
+     }},
     {"{a} resumed",
      [](const Scene& s) {
          return s.before().server(s.a()).paused() && !s.now().server(s.a()).paused();
@@ -91,6 +93,14 @@ inline constexpr Claim kActionClaims[] = {
          }
          return !ends.empty();
      }},
+    {"A membership change {change} was requested",
+     [](const Scene& s) {
+         return std::ranges::any_of(All<CommandEvent>(s.now()), [&](const CommandEvent& event) {
+             const auto* const request = event.command.As<ChangeMembers>();
+             return request != nullptr &&
+                    PurposeOfChange(request->change).english() == s.values.at("change");
+         });
+     }},
     {"A rule of Raft was changed{rest}",
      [](const Scene& s) {
          return std::ranges::any_of(BugSpecs(), [&](const BugSpec& bug) {
@@ -104,19 +114,6 @@ inline constexpr Claim kActionClaims[] = {
              return s.values.at("rule") + "." == bug.correct_rule_text.english() &&
                     WasCommanded(s, "fix " + bug.name);
          });
-     }},
-    {"The leader was asked {change}",
-     [](const Scene& s) {
-         return std::ranges::any_of(
-                    All<CommandEvent>(s.now()),
-                    [&](const CommandEvent& event) {
-                        const auto* const request = event.command.As<ChangeMembers>();
-                        return request != nullptr &&
-                               PurposeOfChange(request->change).english() == s.values.at("change");
-                    }) &&
-                !Where(s.before(), [&](NodeId id) {
-                     return s.Old(id).role() == Role::kLeader;
-                 }).empty();
      }},
 };
 
@@ -217,7 +214,8 @@ inline bool HasVotes(const Scene& s) {
 inline constexpr Claim kElectionClaims[] = {
     {"Without heartbeats from {a}, {servers} timed out and started an election for term {term}",
      [](const Scene& s) {
-         return s.EachDid(TimesOut) && StartedTerm(s) &&
+         return s.EachDid(Becomes<Role::kCandidate, RoleReason::kElectionTimeout>) &&
+                StartedTerm(s) &&
                 (!why_not_test::Runs(s.now(), s.a()) ||
                  s.now().network().IsCut(s.a(), s.Servers().at(0)));
      }},
@@ -238,7 +236,13 @@ inline constexpr Claim kElectionClaims[] = {
              });
          });
      }},
-    {"A server votes only once in a term", HasRaftsRules},
+    {"A server votes only once in a term",
+     [](const Scene& s) {
+         return std::ranges::all_of(
+                    s.now().servers(),
+                    [](const Server& server) { return server.node().options().bugs.empty(); }) ||
+                (s.values.contains("servers") && HasRaftsRules(s));
+     }},
     {"{servers} refused to vote for {a}, whose log lacked entry {index}",
      [](const Scene& s) {
          return Refuse(s, [&](EntryId theirs, EntryId own) {
@@ -299,19 +303,26 @@ inline constexpr Claim kElectionClaims[] = {
                            t.Of(id).current_term() < t.Number("term");
                 });
      }},
-    {"{servers} could not win an election", CannotWin},
     {"Without a majority, {servers} could not win an election", CannotWin},
     {"{a} got too few pre-votes, so its term stayed at {term}",
      [](const Scene& s) {
          return s.A().role() == Role::kPreCandidate && LacksMajority(s, s.a()) &&
                 s.A().current_term() == s.Number("term");
      }},
-    {"Each timeout raised {a}'s term, but it was not connected to a majority",
+    {"Each timeout raised {a}'s term",
      [](const Scene& s) {
-         return LacksMajority(s, s.a()) && s.Once([&](const Scene& t) {
+         return s.Once([&](const Scene& t) {
              return TimesOut(t, s.a()) && t.A().current_term() == s.A().current_term() &&
                     t.Old(s.a()).current_term() < s.A().current_term();
          });
+     }},
+    {"Another {n} leaders were elected, the last being {a} in term {term}",
+     [](const Scene& s) {
+         std::size_t count = 0;
+         for (const Cluster& state : s.run.subspan(s.start + 1, s.at - s.start))
+             count += std::ranges::count(AllNodeEvents<RoleChanged>(state), Role::kLeader,
+                                         &RoleChanged::to) > 0;
+         return Wins(s) && count >= s.Number("n");
      }},
     {"{a} remained the leader of term {term}, and {servers} followed it",
      [](const Scene& s) {
@@ -326,9 +337,9 @@ inline constexpr Claim kElectionClaims[] = {
 
 // ---- Entries ----
 
-// Whether {a} has committed `entries` as a leader, and was the first to do so.
+// Whether {a} has committed `entries` as a leader during the step, and was the first to do so.
 inline bool HasCommitted(const Scene& s, const Stretch& entries) {
-    return s.Once([&](const Scene& t) {
+    return s.InStep([&](const Scene& t) {
         return CommittedIn(t.before()).last_index() < entries.last &&
                t.A().commit_index() >= entries.last && (t.Leads(s.a()) || StepsDown(t));
     });
@@ -342,9 +353,13 @@ inline bool IsMajority(const Scene& s, const Ids& ids) {
     return IsQuorum(s.A().configuration(), ids) || IsQuorum(s.A().committed_configuration(), ids);
 }
 
-inline bool CommitsWithMajority(const Scene& s) {
-    return s.Entries(
-        [&](const Stretch& e) { return HasCommitted(s, e) && IsMajority(s, s.Holders(e)); });
+// Whether {servers} are those that {a} has counted for a commit up to `index` or beyond.
+inline bool HasCounted(const Scene& s, Index index) {
+    return s.InStep([&](const Scene& t) {
+        return t.Noted<CommitAdvanced>(s.a(), [&](const CommitAdvanced& commit) {
+            return commit.to >= index && ServersIn(commit.stored_by_mask) == s.Servers();
+        });
+    });
 }
 
 inline bool CommitsConfiguration(
@@ -365,14 +380,22 @@ inline bool CommitsConfiguration(
     return false;
 }
 
+// Whether `id` has gained the last of `entries` in the latest input.
+inline bool Gains(const Scene& s, NodeId id, const Stretch& entries) {
+    return (!s.before().Has(id) || !Holds(s.before(), id, entries)) && Holds(s.now(), id, entries);
+}
+
 inline bool Appends(const Scene& s) {
     return s.Leads(s.a()) && s.Entries([&](const Stretch& e) {
-        return EntryAt(s.now(), s.a(), e.first)->term == s.A().current_term();
+        return EntryAt(s.now(), s.a(), e.first)->term == s.A().current_term() &&
+               s.InStep([&](const Scene& t) { return Gains(t, s.a(), e); });
     });
 }
 
-// Whether {servers} have `entries` of `leader`, and lacked all of them earlier.
+// Whether {servers} have `entries` of `leader`, and lacked all of them earlier. One must have
+// received the last during the step.
 inline bool HaveReceived(const Scene& s, NodeId leader, const Stretch& entries) {
+    if (!s.EachDid([&](const Scene& t, NodeId id) { return Gains(t, id, entries); })) return false;
     return s.Each([&](NodeId id) {
         const auto brings_last = [&](const AppendEntries& request) {
             return request.prev_log.index < entries.last &&
@@ -472,44 +495,27 @@ inline constexpr Claim kCommitClaims[] = {
          return Commits(own) &&
                 own.Entries([&](const Stretch& e) { return e.term == s.A().current_term(); }) &&
                 s.Entries([&](const Stretch& e) {
-                    return HasCommitted(s, e) && e.term < s.A().current_term();
+                    return e.term < s.A().current_term() && s.Once([&](const Scene& t) {
+                        return t.Leads(s.a()) && CommittedIn(t.before()).last_index() < e.last &&
+                               t.A().commit_index() >= e.last;
+                    });
                 });
+     }},
+    {"{a} committed {entries}, known to be stored on {servers}",
+     [](const Scene& s) {
+         return s.Entries([&](const Stretch& e) {
+             return HasCommitted(s, e) && HasCounted(s, e.last) &&
+                    (!s.A().options().bugs.empty() ||
+                     std::ranges::includes(s.Holders(e), s.Servers()));
+         });
+     }},
+    {"Copies on {count} of {all} voters are a majority",
+     [](const Scene& s) {
+         return s.Servers().size() == s.Number("count") && 2 * s.Number("count") > s.Number("all");
      }},
     {"{a} committed {entries}", Commits},
-    {"{a} replicated and committed {entries}", CommitsWithMajority},
-    {"{a} learned that a majority had {entries}, and advanced its commitIndex",
-     CommitsWithMajority},
-    {"{servers} were a majority, so {a} committed {entries}",
-     [](const Scene& s) {
-         // Otherwise the leader need not have counted them all.
-         const auto is_needed = [&](NodeId id) {
-             Ids others = s.Servers();
-             std::erase(others, id);
-             return !IsQuorum(s.A().configuration(), others);
-         };
-         return IsMajority(s, s.Servers()) && std::ranges::all_of(s.Servers(), is_needed) &&
-                s.Entries([&](const Stretch& e) {
-                    return HasCommitted(s, e) && std::ranges::includes(s.Holders(e), s.Servers());
-                });
-     }},
-    {"{a} committed {entries} without waiting for {servers}",
-     [](const Scene& s) {
-         return s.Entries([&](const Stretch& e) {
-             return HasCommitted(s, e) && IsMajority(s, s.Holders(e)) &&
-                    std::ranges::none_of(s.Servers(),
-                                         [&](NodeId id) { return Holds(s.now(), id, e); });
-         });
-     }},
     {"The command {command} deletes the key {key}",
      [](const Scene& s) { return s.values.at("command") == "-" + s.values.at("key"); }},
-    {"A majority is enough", [](const Scene& s) { return s.A().options().bugs.empty(); }},
-    {"The followers did not know yet",
-     [](const Scene& s) {
-         return s.Entries([&](const Stretch& e) {
-             return Where(s.now(), [&](NodeId id) { return s.Of(id).commit_index() >= e.first; }) ==
-                    Ids{s.a()};
-         });
-     }},
     {"{servers} learned of the commit from a later AppendEntries, and applied {entries}",
      [](const Scene& s) {
          return s.EachDid([](const Scene& t, NodeId id) {
@@ -561,6 +567,11 @@ inline constexpr Claim kLogClaims[] = {
     {"{a} sent {entries} to {servers} again",
      [](const Scene& s) {
          return Receive(s) && s.Once([](const Scene& t) { return WasCommanded(t, "drop"); });
+     }},
+    {"{a} sent {entries} again",
+     [](const Scene& s) {
+         return s.Once([](const Scene& t) { return WasCommanded(t, "drop"); }) &&
+                s.Entries([&](const Stretch& e) { return s.Holders(e).size() > 1; });
      }},
     {"A leader keeps sending entries until they are acknowledged", Receive},
     {"All servers applied the same commands in the same order",
@@ -628,16 +639,18 @@ inline constexpr Claim kLogClaims[] = {
              });
          });
      }},
-    {"{servers} rejected AppendEntries, so {a} lowered nextIndex until the logs matched, at "
-     "{entries}",
+    {"{servers} rejected AppendEntries, so {a} lowered nextIndex to {index}, just after the last "
+     "matching entry",
      [](const Scene& s) {
-         return s.Entries([&](const Stretch& e) {
-             return s.Each([&](NodeId id) {
-                 return Holds(s.now(), id, e) &&
-                        s.Got<AppendEntriesReply>(id, s.a(), [&](const AppendEntriesReply& reply) {
-                            return !reply.success && reply.prev_log_index > e.last;
-                        });
-             });
+         const Index next = s.Number("index");
+         const Stretch match{next - 1, next - 1, EntryAt(s.now(), s.a(), next - 1)->term};
+         s.named->push_back(match);
+         return s.EachDid([&](const Scene& t, NodeId id) {
+             return Holds(t.now(), id, match) &&
+                    t.Noted<ProgressJudged>(s.a(), [&](const ProgressJudged& progress) {
+                        return progress.follower == id && progress.next_index == next &&
+                               progress.reason == ProgressReason::kBackedOff;
+                    });
          });
      }},
     {"{a} overwrote {entries} on {servers}; that entry was never committed", LoseUncommitted},
@@ -810,7 +823,7 @@ inline constexpr Claim kClientClaims[] = {
     {"Some earlier steps are omitted", [](const Scene&) { return true; }},
 };
 
-inline constexpr std::span<const Claim> kClauseClaims[] = {
+inline constexpr std::span<const Claim> kSentenceClaims[] = {
     kActionClaims, kElectionClaims, kCommitClaims, kLogClaims, kClientClaims};
 
 // ---- Titles and labels ----
@@ -830,6 +843,12 @@ inline constexpr Claim kHeadingClaims[] = {
          });
      }},
     {"{a}: {count} of {all} votes", HasVotes},
+    {"{a}: {count} votes",
+     [](const Scene& s) {
+         Scene counted = s;
+         counted.values["all"] = std::to_string(s.Old(s.a()).configuration().voters.size());
+         return HasVotes(counted);
+     }},
     {"{servers} cannot win", CannotWin},
     {"{servers}: no majority", CannotWin},
     {"{a} commits {entries}", Commits},
@@ -866,17 +885,17 @@ inline constexpr Claim kHeadingClaims[] = {
 
 // These only repeat the step's text, which must contain one of the alternatives.
 inline constexpr std::pair<const char*, const char*> kEchoes[] = {
-    {"{a} pauses", "and paused|{a} paused"},
+    {"{a} pauses", "{a} paused"},
     {"{a} resumes", "{a} resumed"},
     {"{a} loses its disk", "erased|wiped"},
     {"{a}'s disk", "{a}"},
     {"{a} stops", "{a} was shut down"},
-    {"{a} crashes", "and crashed|{a} crashed|{a} stopped"},
+    {"{a} crashes", "{a} crashed|{a} stopped"},
     {"{servers} crash", "{servers} crashed"},
     {"{a} restarts", "{a} restarted|{a} crashed and restarted"},
     {"{servers} restart", "{servers} restarted"},
     {"{a}: behind", "{a} restarted as a follower, without"},
-    {"{a} is cut off", "{a} was cut off|and was cut off"},
+    {"{a} is cut off", "{a} was cut off"},
     {"The network splits", "partition"},
     {"The network heals", "network was healed"},
     {"A link heals", "healed|restored"},
@@ -957,7 +976,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"The duplicate is skipped", "skip the duplicate"},
     {"Executed twice", "a second time"},
     {"No progress", " for |the leader could neither commit|the leader could not complete"},
-    {"No stable leader", "kept changing"},
+    {"No stable leader", "kept changing|leaders were elected"},
     {"{property} fails", "{property} was violated"},
 };
 
@@ -986,6 +1005,25 @@ inline bool CountsCopies(const Scene& s, NodeId /*id*/, const Stretch& entry) {
     });
 }
 
+// Whether {servers} are the voters that {a} has counted for `entry`, in the stated numbers.
+inline bool WasCounted(const Scene& s, NodeId /*id*/, const Stretch& entry) {
+    const auto counts = [&](ServerMask mask, const char* count, const char* all) {
+        const Ids voters = ServersIn(mask);
+        const auto is_boxed = [&](NodeId id) { return Contains(s.Servers(), id); };
+        return voters.size() == s.Number(all) &&
+               std::cmp_equal(std::ranges::count_if(voters, is_boxed), s.Number(count));
+    };
+    return s.InStep([&](const Scene& t) {
+        return std::ranges::any_of(
+            AllNodeEvents<CommitAdvanced>(t.now()), [&](const CommitAdvanced& commit) {
+                return commit.to >= entry.last && ServersIn(commit.stored_by_mask) == s.Servers() &&
+                       counts(commit.voters_mask, "count", "all") &&
+                       (commit.outgoing_voters_mask == 0 ||
+                        counts(commit.outgoing_voters_mask, "old", "n"));
+            });
+    });
+}
+
 inline bool IsReplacement(const Scene& s, NodeId id, const Stretch& entry) {
     return s.Once([&](const Scene& t) {
         const Entry* const old = EntryAt(t.before(), id, entry.last);
@@ -1004,12 +1042,9 @@ inline bool IsRepetition(const Scene& s, NodeId id, const Stretch& entry) {
 
 inline constexpr BoxClaim kBoxClaims[] = {
     {"on {count} of {all}", CountsCopies},
-    {"committed, on {count} of {all}",
-     [](const Scene& s, NodeId id, const Stretch& e) {
-         return CountsCopies(s, id, e) && CommittedIn(s.now()).TermAt(e.last) == e.term;
-     }},
+    {"counted: {old} of {n} old, {count} of {all} new", WasCounted},
+    {"counted: {count} of {all}", WasCounted},
     {"entry {index} on {old} of {n} old, {count} of {all} new voters", CountsCopies},
-    {"entry {index} on {count} of {all}", CountsCopies},
     {"from {a}",
      [](const Scene& s, NodeId id, const Stretch& e) {
          return s.Once([&](const Scene& t) {
@@ -1017,10 +1052,10 @@ inline constexpr BoxClaim kBoxClaims[] = {
                     (!Holds(t.before(), id, e) || t.Of(id).log().base() != t.Old(id).log().base());
          });
      }},
-    {"last match: entry {index}",
+    {"last match",
      [](const Scene& s, NodeId id, const Stretch& e) {
          const Entry* const next = EntryAt(s.now(), id, e.last + 1);
-         return e.last == s.Number("index") && Holds(s.now(), s.a(), e) &&
+         return e.last + 1 == s.Number("index") && Holds(s.now(), s.a(), e) &&
                 (id == s.a() || next == nullptr ||
                  !Holds(s.now(), s.a(), {e.last, e.last + 1, next->term}));
      }},

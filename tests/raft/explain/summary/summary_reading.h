@@ -100,14 +100,14 @@ inline std::vector<Stretch> StretchesNamed(std::string text, const Cluster& stat
     return found;
 }
 
-// A clause, a title or a label, and the state that it may be about.
+// A sentence, a title or a label, and the state that it may be about.
 struct Scene {
     std::span<const Cluster> run;  // After each input, with the input's events.
     std::size_t start = 0;         // The state before the summary's step.
     std::size_t at = 0;
-    // Of its placeholders, and of those of the earlier clauses of the step.
+    // Of its placeholders, and of those of the earlier sentences of the step.
     std::map<std::string, std::string> values{};
-    // The entries that the step's true clauses have named so far.
+    // The entries that the step's true sentences have named so far.
     std::vector<Stretch>* named = nullptr;
 
     [[nodiscard]] const Cluster& now() const { return run[at]; }
@@ -137,6 +137,10 @@ struct Scene {
         Scene then = *this;
         while (then.at >= first && !test(then)) then.at -= 1;
         return then.at >= first;
+    }
+    // Whether `test` has held after an input of the step. What a step says has happened needs that.
+    [[nodiscard]] bool InStep(const std::function<bool(const Scene&)>& test) const {
+        return Once(test, start + 1);
     }
     // Whether `test` has held for each of {servers}, and for one of them within the step.
     [[nodiscard]] bool EachDid(const std::function<bool(const Scene&, NodeId)>& test) const {

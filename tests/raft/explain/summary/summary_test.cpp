@@ -82,6 +82,7 @@ TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
         text += "== " + path.stem().string() + (summary.shows_logs ? ": logs" : ": ring");
         if (summary.shows_messages) text += ", messages";
         if (summary.shows_commit_indexes) text += ", commit indexes";
+        if (summary.shows_next_indexes) text += ", next indexes";
         if (summary.shows_values) text += ", values";
         text += "\n" + TranscriptOf(summary, Language{}) + TranscriptOf(summary, kChinese);
     }
@@ -113,11 +114,12 @@ TEST_CASE("summary: a catch-up does not hide how an entry of an earlier term was
 TEST_CASE("summary: an overwrite ends its story, which has no no-ops") {
     const std::string commands = "set noop on; " + kOverwrite;
     CHECK(TextOf(commands) ==
-          "S1 committed x=1, and was cut off from all other servers. Without a majority, S1 "
+          "S1 committed x=1. S1 was cut off from all other servers. Without a majority, S1 "
           "could not commit x=2.\n"
           "S2 was elected leader of term 2, while S1 had not stepped down.\n"
-          "S2 and S3 were a majority, so S2 committed y=1.\n"
-          "The network was healed, and S1 stepped down. S2 overwrote x=2 on S1; that entry was "
+          "S2 committed y=1, known to be stored on S2 and S3. Copies on 2 of 3 voters are a "
+          "majority.\n"
+          "The network was healed. S1 stepped down. S2 overwrote x=2 on S1; that entry was "
           "never committed.\n");
     const SummaryStep last = NonEmpty(SummaryOf(commands).steps).back();
     CHECK(last.title.english() == "S2 overwrites x=2");
@@ -164,7 +166,7 @@ TEST_CASE("summary: a server that is cut off cannot win, and then deposes the le
     CHECK(HasSubstring(text, "S1 learned of term 3, which S3 had reached by timing out"));
     CHECK_FALSE(HasSubstring(TextOf(kOverwrite), "had reached"));
     CHECK(HasSubstring(TextOf("timer S3 200ms; isolate S3; run 1s"),
-                       "S3's term, but it was not connected to a majority"));
+                       "Each timeout raised S3's term."));
 }
 
 TEST_CASE("summary: a retried write is committed once, and its duplicate is explained") {
@@ -228,7 +230,7 @@ TEST_CASE("summary: a write that was retried and committed is not called uncommi
         "cluster 5 extended; ");
     INFO(text);
     CHECK(HasSubstring(text, "overwrote x=2"));
-    CHECK(HasSubstring(text, "a retry of x=2 was committed"));
+    CHECK(HasSubstring(text, "A retry of x=2 was committed"));
     CHECK_FALSE(HasSubstring(text, "never committed"));
 }
 
@@ -295,6 +297,64 @@ TEST_CASE("summary: all the writes that are stuck are told") {
     std::string commands = "timeout S1; run 100ms; isolate S1; ";
     for (int i = 1; i <= 5; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
     CHECK(HasSubstring(TextOf(commands + "run 1s"), "S1 could not commit entries 1 to 5."));
+}
+
+TEST_CASE("summary: a written value is quoted exactly") {
+    for (const std::string value : {"Jr.", "你好。世界"}) {
+        const std::string text = TextOf("timeout S1; run 100ms; put x " + value + "; run 100ms");
+        CHECK(HasSubstring(text, "stored x=" + value + " from"));
+    }
+}
+
+TEST_CASE("summary: the setup is not told, and a later setting is") {
+    const std::string settings = "latency S1 S2 9ms; clock S2 2; fsync S3 1ms; timer S3 90s; ";
+    CHECK(TextOf(settings + kWritten).starts_with("The leader S1 appended x=1"));
+    CHECK(HasSubstring(TextOf(kWritten + "timer S3 5ms; run 100ms"), "was fixed at 5ms"));
+    const std::string given = TextOf(
+        "given S1 term 1 role leader log [1:x=1]; given S2 log [1:x=1]; crash S1; timeout S2; run "
+        "1s");
+    CHECK(given.starts_with("S1 crashed."));
+}
+
+TEST_CASE("summary: it names no leader, link or repair that did not exist") {
+    const std::string text = TextOf(
+        "timeout S1; run 50ms; put x 1; run 100ms; crash S1; crash S2; heal; run 900ms; remove S3 "
+        "when-ready; run 1s",
+        "cluster 3; ");
+    INFO(text);
+    CHECK(HasSubstring(text, "A membership change to remove S3 was requested."));
+    for (const char* const part : {"The leader was", "connected", "healed"})
+        CHECK_FALSE(HasSubstring(text, part));
+}
+
+TEST_CASE("summary: the action that deposes a healthy leader is told") {
+    CHECK(HasSubstring(TextOf(kWritten + "timeout S3; run 100ms; put x 2 to S3; run 100ms"),
+                       "S3 timed out"));
+    CHECK(HasSubstring(
+        TextOf("timeout S1; run 100ms; put x 1; run 100ms; hold AppendEntries S1 ->; run 1s",
+               "cluster 3; "),
+        "A hold was placed"));
+}
+
+TEST_CASE("summary: a livelock is told by one cycle, and ends at the stall") {
+    for (const std::string rest : {"run 3s", "run 60s"}) {
+        const Summary summary = SummaryOf(
+            "timeout S2; run 50ms; put x 1; run 100ms; cut S2 S3; " + rest, "cluster 3; ");
+        const std::string text = TranscriptOf(summary, Language{});
+        INFO(text);
+        CHECK(summary.steps.size() <= 4);
+        CHECK(HasSubstring(text, "Without heartbeats from S2, S3 timed out"));
+        CHECK(HasSubstring(NonEmpty(summary.steps).back().text.english(), "kept changing"));
+    }
+}
+
+TEST_CASE("summary: a commit is marked on the majority that decided it") {
+    const Summary summary =
+        SummaryOf("latency S1 S2 12ms; latency S1 S5 12ms; " + kWritten, "cluster 5; " + kStaging);
+    const Annotation mark = summary.steps.at(2).mark.value();
+    CHECK(mark.text.english() == "counted: 3 of 5");
+    CHECK(mark.targets.entries ==
+          std::vector<ScreenTargets::EntryOf>{{kS1, 1}, {kS3, 1}, {NodeId{4}, 1}});
 }
 
 TEST_CASE("summary: a box never covers only a part of the entries that its step names") {

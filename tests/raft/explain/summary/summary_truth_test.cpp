@@ -1,13 +1,15 @@
-// On generated runs, each clause, title and mark of a summary is true; see summary_claims.h. A
-// clause may also be the unchanged sentence of a fact, which outline_truth_test.cpp,
+// On generated runs, each sentence, title and mark of a summary is true; see summary_claims.h. A
+// sentence may also be the unchanged sentence of a fact, which outline_truth_test.cpp,
 // step_truth_test.cpp and stated_causes_test.cpp check.
 #include <doctest/doctest.h>
 
-#include <cctype>
+#include <filesystem>
+#include <fstream>
 
 #include "raft/explain/facts/fact_log.h"
 #include "raft/explain/summary/summary.h"
 #include "raft/sim/script/bug_table.h"
+#include "tests/harness.h"
 #include "tests/raft/explain/random_runs.h"
 #include "tests/raft/explain/summary/summary_claims.h"
 #include "tests/raft/explain/why_not/why_not_claims.h"
@@ -32,11 +34,6 @@ std::optional<Scene> Read(Scene scene, std::string_view pattern, std::string_vie
         scene.values[name] = value;
     }
     return scene;
-}
-
-std::string Capitalized(std::string text) {
-    text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
-    return text;
 }
 
 class Auditor {
@@ -94,29 +91,29 @@ class Auditor {
         const std::string all = JoinSentences(text.WithExplanation(), text.reason).english() + " ";
         for (std::size_t start = 0, end = 0; (end = all.find(". ", start)) != all.npos;
              start = end + 2)
-            fact_sentences_.emplace(Capitalized(all.substr(start, end - start)), fact.event);
+            fact_sentences_.emplace(all.substr(start, end - start), fact.event);
     }
     [[nodiscard]] std::size_t StateAfter(EventId event) const {
         return static_cast<std::size_t>(
             std::ranges::lower_bound(states_, event, {}, &Cluster::last_event) - states_.begin());
     }
 
-    // Whether a fact says `clause`, or one says it of each server in its subject, by now.
-    [[nodiscard]] bool IsFact(const std::string& clause) const {
-        const auto was_said = [&](const std::string& sentence, EventId from) {
-            const auto found = fact_sentences_.lower_bound({sentence, from});
-            return found != fact_sentences_.end() && found->first == sentence &&
+    // Whether a fact says `sentence`, or one says it of each server in its subject, by now.
+    [[nodiscard]] bool IsFact(const std::string& sentence) const {
+        const auto was_said = [&](const std::string& text, EventId from) {
+            const auto found = fact_sentences_.lower_bound({text, from});
+            return found != fact_sentences_.end() && found->first == text &&
                    found->second <= step_->last_event;
         };
         for (const std::string verb :
              {" refused", " timed", " asked", " won", " installed", " followed", " voted"}) {
-            const auto scene = Read({}, "{servers}" + verb + "{rest}", clause);
+            const auto scene = Read({}, "{servers}" + verb + "{rest}", sentence);
             if (scene && scene->Each([&](NodeId id) {
                     return was_said(PrintServer(id) + verb + scene->values.at("rest"), 0);
                 }))
                 return true;
         }
-        return was_said(clause, step_->first_event);
+        return was_said(sentence, step_->first_event);
     }
 
     // Returns the first scene from `scene` on in which `text` is true by one of `table`.
@@ -137,31 +134,23 @@ class Auditor {
         return {};
     }
 
-    // Returns the scene of the last clause, if `text` divides into clauses that are true in order.
-    std::optional<Scene> ProveClauses(Scene scene, const std::string& text) {
-        for (std::size_t end = 0; (end = text.find_first_of(",;.", end + 1)) != text.npos;) {
-            const bool is_last = end + 1 == text.size();
-            if (!is_last && text[end + 1] != ' ') continue;
-            if (is_last && !is_picture_later_) scene.at = picture_;
-            const std::string clause = Capitalized(text.substr(0, end));
-            std::optional<Scene> proof;
-            for (const auto table : claims::kClauseClaims) {
-                if (!proof) proof = Prove(scene, table, clause);
-            }
-            // Under a changed rule, a fact can take a leader's word for a majority.
-            if (!proof && !HasSubstring(clause, "did not commit") && IsFact(clause)) proof = scene;
-            if (proof && !is_last) {
-                const bool has_and = text.compare(end, 6, ", and ") == 0;
-                const std::string rest = text.substr(end + (has_and ? 6 : 2));
-                const Scene first = *proof;
-                proof = ProveClauses(first, rest);
-                // The second of two clauses may share the subject of the first.
-                if (!proof && has_and)
-                    proof = ProveClauses(first, text.substr(0, text.find(' ') + 1) + rest);
-            }
-            if (proof || text[end] == '.') return proof;
+    // Returns the scene of the last sentence of `text`, if all its sentences are true in order.
+    std::optional<Scene> ProveSentences(Scene scene, const std::string& text) {
+        const std::size_t end = (text + " ").find(". ");
+        if (end == text.npos) return {};
+        const bool is_last = end + 1 == text.size();
+        if (is_last && !is_picture_later_) scene.at = picture_;
+        const std::string sentence = text.substr(0, end);
+        std::optional<Scene> proof;
+        for (const auto table : claims::kSentenceClaims) {
+            if (!proof) proof = Prove(scene, table, sentence);
         }
-        return {};
+        // Under a changed rule, a fact can take a leader's word for a majority. And a fact reports
+        // a `heal` even if no link was cut.
+        if (!proof && !HasSubstring(sentence, "did not commit") &&
+            sentence != "The network was healed" && IsFact(sentence))
+            proof = scene;
+        return proof && !is_last ? ProveSentences(*proof, text.substr(end + 2)) : proof;
     }
 
     [[nodiscard]] bool ProveHeading(const Scene& scene, const std::string& heading) {
@@ -230,10 +219,10 @@ class Auditor {
         CheckChinese(step.text);
         CheckChinese(step.title);
         const std::string text = step.text.english();
-        CHECK_MESSAGE(text.find(". ") == text.rfind(". "), "LONG: " << text);
+        CHECK_MESSAGE(SplitWords(text).size() <= 80, "LONG: " << text);
         std::vector<Stretch> named;
         const std::size_t start = StateAfter(step.first_event - 1);
-        const auto scene = ProveClauses({states_, start, start, {}, &named}, text);
+        const auto scene = ProveSentences({states_, start, start, {}, &named}, text);
         CHECK_MESSAGE(scene.has_value(), "FALSE: " << text);
         if (!scene) return;
         const bool has_box = step.mark && !step.mark->targets.entries.empty();
@@ -259,7 +248,7 @@ class Auditor {
     // A step tells each crash and each change of leader among its events, or says that it does not.
     void CheckOmissions(const SummaryStep& step) const {
         const std::string text = step.text.english();
-        if (HasSubstring(text, "omitted")) return;
+        if (HasSubstring(text, "omitted") || HasSubstring(text, "leaders were elected")) return;
         for (std::size_t i = StateAfter(step.first_event); i < picture_; ++i) {
             for (const RoleChanged& change : AllNodeEvents<RoleChanged>(states_[i])) {
                 if (change.to != Role::kLeader || change.term == 1) continue;
@@ -302,6 +291,7 @@ constexpr const char* kOrdinarySetups[] = {
     "set duplicate 20%; set reorder on; set latency 2ms..25ms",
     ("given S1 term 3 log [1:a=1 1:b=2 3:c=3]; given S2 term 3 log [1:a=1]; given S3 term 2 log "
      "[1:a=1 2:p=7 2:q=8]"),
+    "given S1 term 1 role leader log [1:a=1 1:b=2]; given S2 log [1:a=1 1:b=2]",
     "given S1 term 3 log [1 1 3 3]; given S2 term 3 log [1 2]; given S3 term 3 log [1 2 2 2 2]",
 };
 
@@ -322,6 +312,8 @@ constexpr const char* kOrdinaryActions[] = {
     "isolate leader; put x $; run 500ms; put y $ as C2; run 80ms; heal",
     "isolate S1; put x $ to S1; run 500ms; heal",
     "partition {S1 S2} {S3 S4 S5}; put x $",
+    "partition {S1 S2} {S3 S4 S5}; put x $ to S1; run 500ms; put y $ to S3 as C2; run 50ms; heal",
+    "cut S1 S2; run 1500ms",
     "crash S#",
     "restart S1; restart S2; restart S3",
     "isolate S#",
@@ -387,6 +379,8 @@ constexpr const char* kRareRuns[] = {
     "S1; restart S2; timeout S2; run 200ms",
     "break read-own-state; timeout S1; run 100ms; put x 1; run 100ms; isolate S1; timeout S2; run "
     "100ms; put x 2 to S2; run 100ms; get x from S1 as C2; run 50ms",
+    "given S1 term 1 log [1]; given S2 term 1 log [1]; timeout S1; run 100ms",
+    "timeout S1; run 100ms; put x 1; run until log S1 [1]; drop AppendEntries all; run 200ms",
     // Figure 8 (d).
     "cluster 3; given S1 term 3 log [1 2]; given S2 term 3 log [1 2]; given S3 term 3 log [1 3]; "
     "timeout S3; run 200ms",
@@ -410,7 +404,27 @@ void CheckRun(Run& run, Rng& random, std::set<std::string>& said) {
 
 }  // namespace
 
-TEST_CASE("summary: each clause, title and mark of a generated run is true") {
+TEST_CASE("summary: each sentence, title and mark of a demonstration is true, in 30 seeds") {
+    std::set<std::string> said;
+    std::set<std::filesystem::path> paths;
+    for (const auto& entry : std::filesystem::directory_iterator("tests/paper/demos"))
+        paths.insert(entry.path());
+    for (const std::filesystem::path& path : NonEmpty(paths)) {
+        for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+            INFO(path.string(), ", seed ", seed);
+            Run run;
+            run.Type("seed " + std::to_string(seed));
+            std::ifstream file(path);
+            for (std::string line; std::getline(file, line);) {
+                if (!line.starts_with('#')) CHECK_MESSAGE(run.Type(line), line);
+            }
+            Rng random(seed);
+            CheckRun(run, random, said);
+        }
+    }
+}
+
+TEST_CASE("summary: each sentence, title and mark of a generated run is true") {
     constexpr std::uint64_t kRunCount = 300;
     std::set<std::string> said;
     for (std::uint64_t seed = 1; seed <= Scaled(kRunCount); ++seed) {
@@ -433,7 +447,7 @@ TEST_CASE("summary: each clause, title and mark of a generated run is true") {
     // A violation nearly always ends the summary before these.
     said.insert({"{a} overwrote {entries} on {servers}, although entry {index} was committed",
                  "{servers} deleted log entries"});
-    for (const auto table : claims::kClauseClaims) {
+    for (const auto table : claims::kSentenceClaims) {
         for (const claims::Claim& claim : table)
             CHECK_MESSAGE(said.contains(claim.pattern),
                           "NEVER SAID: " << std::string(claim.pattern));
