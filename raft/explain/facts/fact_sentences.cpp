@@ -832,7 +832,7 @@ class FactWording {
                               {"index", removal.committed_retry->id.index}}));
     }
 
-    static MsgId TextOfAnswer(const RequestEvent& reply) {
+    [[nodiscard]] MsgId TextOfAnswer(const RequestEvent& reply) const {
         if (reply.is_stale) {
             return reply.value ? _("{client} got a stale read from {server}: the value {value}, "
                                    "although a newer write was already committed.")
@@ -859,6 +859,9 @@ class FactWording {
             return reply.value ? _("{client} read the value {value} from {server}.")
                                : _("{client} read from {server} that the key had no value.");
         }
+        // A changed rule can keep the duplicate out of the log.
+        if (reply.is_duplicate && fact_.has_changed_rules)
+            return _("{request} was a duplicate, so {server} replied with the saved result.");
         if (reply.is_duplicate) {
             return _(
                 "{request} was in the log twice, but its session let {server} skip the duplicate "

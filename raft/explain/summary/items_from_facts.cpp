@@ -896,8 +896,9 @@ class GroupTeller {
         if (!reply.read_mode) {
             item_.title = _("The duplicate is skipped");
             item_.reason = {};
-            item_.mark = BoxAround(fact_.servers, reply.entry_id.index, reply.entry_id.index,
-                                   _("skipped", "a duplicate"));
+            if (!fact_.has_changed_rules)
+                item_.mark = BoxAround(fact_.servers, reply.entry_id.index, reply.entry_id.index,
+                                       _("skipped", "a duplicate"));
             return reply.is_duplicate;
         }
         ArrowTo(reply.client, say(reply.value ? _("{key}={value}") : _("{key} not found")));

@@ -552,7 +552,9 @@ class IntervalReader {
             const auto installs = [&](const Fact& fact) {
                 return fact.Is<facts::SnapshotInstalled>() && fact.server() == server.id();
             };
-            return server.id() != entries.leader && server.node().last_applied() >= entries.last &&
+            // With a changed rule, a follower may have applied the entries before the commit.
+            return server.id() != entries.leader && server.node().options().bugs.empty() &&
+                   server.node().last_applied() >= entries.last &&
                    server.node().commit_index() >= entries.last &&
                    std::ranges::none_of(interval_->facts, installs);
         };

@@ -262,10 +262,8 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
         if (!outcome) return items;
         // A final fault and an outcome without marks would give two equal pictures, so merge them.
         if (!items.empty() && items.back().weight == SummaryItem::Weight::kContext &&
-            items.back().undoes == 0 && !items.back().mark && !outcome->mark) {
+            items.back().undoes == 0 && !items.back().mark && !outcome->mark)
             items.back().weight = SummaryItem::Weight::kAside;
-            outcome->title = items.back().title;
-        }
         items.push_back(*std::move(outcome));
     }
     return items;
@@ -510,10 +508,15 @@ Cluster StateFinder::Last() {
 Cluster StateFinder::First(EventId from, EventId to,
                            const std::function<bool(const Cluster&)>& test) {
     history_.Go(CursorAfter(from));
+    const Position end = history_.branches()[history_.branch()].end_position;
     do {
         history_.ClearEvents();
-    } while (!test(history_.cluster()) && history_.cluster().last_event() < to &&
-             !history_.at_end() && history_.StepEvent());
+        if (test(history_.cluster()) || history_.cluster().last_event() >= to) break;
+        // If only time passes from here to the end of the branch, a step would go beyond the end.
+        const Position here = history_.position();
+        if (here.step_count == end.step_count && here.action_count == end.action_count)
+            return After(to);
+    } while (history_.StepEvent());
     return history_.cluster();
 }
 

@@ -973,7 +973,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{client} to {a}: {entries}", "{client} sent {entries} to the leader {a}"},
     {"The state is rebuilt", "rebuilt"},
     {"{client} retries", "{client} sent"},
-    {"The duplicate is skipped", "skip the duplicate"},
+    {"The duplicate is skipped", "skip the duplicate|was a duplicate"},
     {"Executed twice", "a second time"},
     {"No progress", " for |the leader could neither commit|the leader could not complete"},
     {"No stable leader", "kept changing|leaders were elected"},

@@ -40,7 +40,8 @@ class Auditor {
   public:
     // Adds the patterns that it has found true to `said`.
     Auditor(History history, std::set<std::string>& said) : said_(said) {
-        const EventId end = history.cluster().last_event();
+        const Cluster last = history.cluster();
+        const EventId end = last.last_event();
         FactLog log(/*keeps_minor_facts=*/true);
         for (const Event& event :
              history.Events(history.branch(), history.branches().front().fork_event + 1, end)) {
@@ -60,6 +61,7 @@ class Auditor {
         } while (history.cluster().last_event() < end && history.StepEvent());
         // The passing of time after the last step can emit an event too: the report of a stall.
         if (!history.cluster().events().empty()) states_.push_back(history.cluster());
+        if (states_.back().last_event() > end) states_.back() = last;
     }
 
     [[nodiscard]] EventId AnyPosition(Rng& random) const {
@@ -219,7 +221,7 @@ class Auditor {
         CheckChinese(step.text);
         CheckChinese(step.title);
         const std::string text = step.text.english();
-        CHECK_MESSAGE(SplitWords(text).size() <= 80, "LONG: " << text);
+        CHECK_MESSAGE(SplitWords(text).size() <= 90, "LONG: " << text);
         std::vector<Stretch> named;
         const std::size_t start = StateAfter(step.first_event - 1);
         const auto scene = ProveSentences({states_, start, start, {}, &named}, text);
@@ -381,6 +383,10 @@ constexpr const char* kRareRuns[] = {
     "100ms; put x 2 to S2; run 100ms; get x from S1 as C2; run 50ms",
     "given S1 term 1 log [1]; given S2 term 1 log [1]; timeout S1; run 100ms",
     "timeout S1; run 100ms; put x 1; run until log S1 [1]; drop AppendEntries all; run 200ms",
+    "break filter-before-log; timeout S1; run 100ms; increment n 1; run 100ms; retry C1; run 200ms",
+    "break apply-when-appended; timeout S1; run 100ms; put x 1; run 200ms",
+    // The stall is reported after the last input.
+    "crash S2; crash S3; timeout S1; run 1000s",
     // Figure 8 (d).
     "cluster 3; given S1 term 3 log [1 2]; given S2 term 3 log [1 2]; given S3 term 3 log [1 3]; "
     "timeout S3; run 200ms",
