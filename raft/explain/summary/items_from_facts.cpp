@@ -505,7 +505,11 @@ class GroupTeller {
         const bool is_healthy =
             state.server(leader).up() && state.server(leader).node().role() == Role::kLeader &&
             WhyNoCommit(state.simulation(), leader).cause > StallCause::kMinority;
-        if (is_healthy) item_.weight = context_.shows_logs ? kAside : kContext;
+        if (!is_healthy) return;
+        item_.weight = context_.shows_logs ? kAside : kContext;
+        if (campaign.reason == RoleReason::kManualCampaign)
+            item_.brief =
+                Say(_("A forced timeout made {servers} start an election for term {term}."));
     }
     [[nodiscard]] bool is_only_election() const {
         return context_.tells_rounds && !context_.shows_logs;
@@ -904,6 +908,7 @@ class GroupTeller {
         ArrowTo(reply.client, say(reply.value ? _("{key}={value}") : _("{key} not found")));
         if (reply.is_stale) {
             item_.weight = kFailure;
+            Explain();
             return true;
         }
         item_.title =

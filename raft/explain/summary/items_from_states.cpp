@@ -631,15 +631,18 @@ class IntervalReader {
         const std::vector<NodeId> holders = VotersWith(end, leader, entries.last);
         const bool has_load = end.load().commands_per_second != 0;
         const EntryId key{node.current_term(), has_load ? 0 : entries.last};
-        const Diagnosis why = WhyNoCommit(end.simulation(), leader);
-        const bool is_stuck = why.cause <= StallCause::kMinority && !end.server(leader).paused() &&
-                              !CanStillCommit(end, leader, entries.first) &&
-                              end.now() - interval_->start.now() >= end.options().latency.low;
         const Cluster state = First([&](const Cluster& now) {
             return now.server(leader).node().commit_index() == node.commit_index() &&
                    LogIn(now, leader).last_index() >= entries.last &&
                    AllBut(holders, VotersWith(now, leader, entries.last)).empty();
         });
+        // A fault that ends within a round trip has delayed nothing, if the entries are committed.
+        const bool is_brief = end.now() - state.now() < 2 * end.options().latency.low &&
+                              context_.states.Last().IsCommitted(log, entries.last);
+        const Diagnosis why = WhyNoCommit(end.simulation(), leader);
+        const bool is_stuck = why.cause <= StallCause::kMinority && !end.server(leader).paused() &&
+                              !CanStillCommit(end, leader, entries.first) && !is_brief &&
+                              end.now() - interval_->start.now() >= end.options().latency.low;
         if (is_stuck && told_stuck_.insert(key).second) return AddStuck(entries, state, end, why);
         if (has_load) return;
         const SummaryItem::Weight weight = is_stuck                    ? kAside
@@ -690,7 +693,11 @@ class IntervalReader {
         const std::vector<NodeId> candidates = ServersWhere(end, [&](const Server& server) {
             const Node& node = server.node();
             const Node& earlier = interval_->start.server(server.id()).node();
-            return IsRunning(end.simulation(), server.id()) &&
+            // A removed server would not win even with a majority in reach.
+            const bool is_removed =
+                end.leader() &&
+                !end.server(*end.leader()).node().configuration().IsVoter(server.id());
+            return IsRunning(end.simulation(), server.id()) && !is_removed &&
                    (node.role() == Role::kCandidate || node.role() == Role::kPreCandidate) &&
                    (node.role() != earlier.role() ||
                     node.current_term() != earlier.current_term()) &&

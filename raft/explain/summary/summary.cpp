@@ -174,6 +174,15 @@ FactsOfRange CollectFacts(History& history, StateFinder& states, EventId after_e
 
 // ---- Intervals ----
 
+// An interval's commits and catch-ups are each told once, at the last. So that this does not
+// reverse the order of time, an interval also ends at a change of members or a request that has
+// failed.
+bool DividesEntries(const Fact& fact) {
+    const auto* const answer = fact.As<facts::Answered>();
+    return BeginsInterval(fact) || fact.commits_configuration() ||
+           (answer != nullptr && answer->reply->status != RequestStatus::kDone);
+}
+
 // Divides `range` into intervals. The writes at `split_events` begin additional ones.
 std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& states,
                                      std::span<const EventId> split_events) {
@@ -184,7 +193,7 @@ std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& sta
     auto first = range.facts.begin();
     for (auto fact = first; fact != range.facts.end(); ++fact) {
         if (fact->event <= start.last_event() ||
-            !(BeginsInterval(*fact) || std::ranges::count(split_events, fact->event) > 0))
+            !(DividesEntries(*fact) || std::ranges::count(split_events, fact->event) > 0))
             continue;
         intervals.push_back(
             {std::move(before),

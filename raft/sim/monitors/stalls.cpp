@@ -220,7 +220,9 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
     const Micros first_elected_at = elected_at_[elected_count_ % kLeaderChurnCount];
     if (reported_churn_ || sim.now - first_elected_at > 2 * GracePeriod(sim)) return;
     reported_churn_ = true;
-    ReportStall(sim, Stall::kLeaderChurn, first_elected_at,
+    // The first of these leaders may have had a long, quiet term.
+    const Micros first_change_at = elected_at_[(elected_count_ + 1) % kLeaderChurnCount];
+    ReportStall(sim, Stall::kLeaderChurn, first_change_at,
                 {WhyLeadersChange(sim, first_elected_at)}, std::nullopt, id);
 }
 

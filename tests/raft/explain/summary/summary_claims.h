@@ -221,6 +221,10 @@ inline constexpr Claim kElectionClaims[] = {
      }},
     {"{servers} timed out and started an election for term {term}",
      [](const Scene& s) { return s.EachDid(TimesOut) && StartedTerm(s); }},
+    {"A forced timeout made {servers} start an election for term {term}",
+     [](const Scene& s) {
+         return s.EachDid(Becomes<Role::kCandidate, RoleReason::kManualCampaign>) && StartedTerm(s);
+     }},
     {"The leader's TimeoutNow made {a} start an election at once",
      [](const Scene& s) { return Becomes<Role::kCandidate, RoleReason::kTransfer>(s, s.a()); }},
     {"A candidate votes for itself",
@@ -918,8 +922,8 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"A membership change", "asked|change|request"},
     {"The change fails", "gave up|abandoned"},
     {"Pre-vote", "pre-votes"},
-    {"{a} asks for votes", "{a} timed out|{a} won the pre-vote"},
-    {"{servers} compete", "{servers} timed out|{servers} won the pre-vote"},
+    {"{a} asks for votes", "{a} timed out|{a} won the pre-vote|made {a} start"},
+    {"{servers} compete", "{servers} timed out|{servers} won the pre-vote|made {servers} start"},
     {"{a} gets TimeoutNow", "TimeoutNow made {a}"},
     {"{a} votes for {b}", "{a} voted for"},
     {"Servers vote", "voted for"},

@@ -329,11 +329,27 @@ TEST_CASE("summary: it names no leader, link or repair that did not exist") {
 
 TEST_CASE("summary: the action that deposes a healthy leader is told") {
     CHECK(HasSubstring(TextOf(kWritten + "timeout S3; run 100ms; put x 2 to S3; run 100ms"),
-                       "S3 timed out"));
+                       "A forced timeout made S3"));
     CHECK(HasSubstring(
         TextOf("timeout S1; run 100ms; put x 1; run 100ms; hold AppendEntries S1 ->; run 1s",
                "cluster 3; "),
         "A hold was placed"));
+}
+
+TEST_CASE("summary: commits and catch-ups are not told after what followed them") {
+    const std::string writes = TextOf(kWritten + "put x 2; put x 3 to S3 as C2; run 200ms");
+    CHECK(writes.find("committed x=1") < writes.find("S3 rejected"));
+    const std::string change = TextOf(
+        "timeout S1; run 100ms; crash S3; put x 1; run 100ms; latency S1 S3 90ms; restart S3; add "
+        "S4; run 1s");
+    CHECK(change.find("S4 received") < change.find("joint"));
+}
+
+TEST_CASE("summary: a fault that has delayed nothing is not called a cause") {
+    CHECK_FALSE(HasSubstring(
+        TextOf(
+            "timeout S1; run 100ms; crash S2; crash S3; put x 1; run 12ms; restart S2; run 100ms"),
+        "could not commit"));
 }
 
 TEST_CASE("summary: a livelock is told by one cycle, and ends at the stall") {
