@@ -162,18 +162,9 @@ std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Clus
     const raft::explain::WhyNotResult analysis =
         raft::explain::ExplainWhyNot(cluster, question->goal);
     if (!analysis.status.ok() || analysis.goal_reached) return {};
-    raft::LocalizedText summary = raft::explain::SummarizeWhyNot(analysis);
-    // Without a fault or a setting to blame, the answer is the first step that is missing.
-    const auto unmet = std::ranges::find_if(analysis.preconditions,
-                                            [](const auto& one) { return !one.obstacles.empty(); });
-    if (summary.english() == analysis.question.english()) {
-        summary = raft::sim::JoinSentences(summary,
-                                           unmet != analysis.preconditions.end()
-                                               ? unmet->obstacles.front().text
-                                               : raft::LocalizedText(_("The cause is unknown.")));
-    }
     const raft::LocalizedText text =
-        raft::FormatText(_("The run ends with an unmet goal. {why}"), {{"why", summary}});
+        raft::FormatText(_("The run ends with an unmet goal. {why}"),
+                         {{"why", raft::explain::SummarizeWhyNot(analysis)}});
     return raft::explain::WithOwnNames(text.In(language), cluster, language) + "\n";
 }
 

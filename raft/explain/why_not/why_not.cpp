@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "raft/explain/why_not/why_not_analysis.h"
-#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
 
@@ -35,98 +35,40 @@ MsgId QuestionAbout(const Goal& goal) {
     RAFT_CHECK(false);
 }
 
-// Whether this kind of obstacle is a cause, such as a fault or a setting, rather than a consequence
-// of another obstacle or a normal step of the protocol.
-bool IsCause(const Obstacle& obstacle) {
-    switch (obstacle.kind) {
-        case kDown:
-        case kPaused:
-        case kCut:
-        case kHeld:
-        case kLossy:
-        case kSlow:
-        case kSlowDisk:
-        case kFailingDisk:
-        case kScheduledCrash:
-        case kOutside:
-        case kFollows:
-        case kDisturbs:
-        case kNoEntry:
-        case kOlderTerm:
-        case kDiverged:
-        case kSnapshotLoop:
-        case kLogRepair:
-        case kNotAsked:
-        case kSetting:
-            return true;
-        case kRefuses:
-        case kNewerTerm:
-        case kReplaced:
-        case kBehind:
-        case kSuperseded:
-        case kSnapshot:
-        case kOutdatedConfiguration:
-        case kNoLeader:
-        case kTime:
-            return false;
-    }
-    RAFT_CHECK(false);
-}
+// What a copy of the cluster does if no action intervenes.
+struct Forecast {
+    Cluster end;                           // The copy, where it has stopped.
+    std::optional<Micros> time_to_goal{};  // Unset if it has not reached the goal.
+    bool has_election = false;             // A leader was elected on the way to the goal.
+};
 
-// Returns the first obstacle that is a cause; empty if there is none.
-LocalizedText MainReason(const std::vector<Precondition>& preconditions) {
-    for (const Precondition& precondition : preconditions) {
-        for (const Obstacle& obstacle : precondition.obstacles) {
-            if (!IsCause(obstacle)) continue;
-            const auto count = std::ranges::count_if(precondition.obstacles, IsCause);
-            if (count == 1) return obstacle.text;
-            return FormatText(_("{reason} (1 of {n} reasons)"),
-                              {{"reason", obstacle.text}, {"n", count}});
-        }
-    }
-    return {};
-}
-
-// Returns the time after which a copy of the cluster reaches `goal`, if that is within `limit` and
-// needs no scheduled command first, and at most `new_leaders_max` new leaders.
-std::optional<Micros> TimeToGoal(Cluster copy, const Goal& goal, Micros limit,
-                                 int new_leaders_max) {
-    constexpr int kStepsMax = 2000;
-    const GoalWatch watch(copy, goal);
-    const StallDetector& stalls = copy.simulation().stall_detector;
-    Term won_term = stalls.last_won_term();
-    const Micros start = copy.now();
-    const Micros end = start + limit;
-    int new_leader_count = 0;
+// Runs `cluster` until it reaches `goal`, for at most twice the time that makes a leader stable.
+Forecast RunAhead(const Cluster& cluster, const Goal& goal) {
+    constexpr int kStepsMax = 20'000;  // A frame waits for them.
+    const GoalWatch watch(cluster, goal);
+    const Micros end_time = cluster.now() + 2 * StableLeaderDuration(cluster);
+    Forecast forecast{cluster};
+    Cluster& copy = forecast.end;
     copy.SetRecording(false);
     for (int step = 0; !watch.Reached(copy); ++step) {
-        if (step == kStepsMax || copy.NextDue().value_or(end) >= end ||
-            copy.next_scheduled_command_id() || new_leader_count > new_leaders_max)
-            return std::nullopt;
+        // A membership change that waits for the leader has already been requested.
+        const bool meets_action =
+            copy.next_scheduled_command_id() && !copy.simulation().HasWaitingChange();
+        if (step == kStepsMax || copy.NextDue().value_or(end_time) >= end_time || meets_action)
+            return forecast;
         copy.StepEvent();
-        if (stalls.last_won_term() != won_term) ++new_leader_count;
-        won_term = stalls.last_won_term();
     }
-    return copy.now() - start;
+    forecast.time_to_goal = copy.now() - cluster.now();
+    forecast.has_election = copy.simulation().stall_detector.last_won_term() !=
+                            cluster.simulation().stall_detector.last_won_term();
+    return forecast;
 }
 
-// `TimeToGoal` within two election timeouts, and without a new leader.
-std::optional<Micros> TimeToImminentGoal(const Cluster& cluster, const Goal& goal) {
-    return TimeToGoal(cluster, goal, 2 * cluster.options().node.election_timeout_max, 0);
-}
-
-// Whether the cluster reaches `goal` under its present or first leader, without being stalled.
-// Paused servers are resumed first if unchanged Raft would have to wait for them too.
-bool NeedsOnlyTimeOrResume(const Cluster& cluster, const Goal& goal) {
-    const bool resumes = WaitsForPausedServer(cluster, goal.server);
-    if (OverdueGoal(cluster) && !resumes) return false;
-    Cluster copy = cluster;
-    for (const Server& server : cluster.servers()) {
-        if (resumes && server.paused() && !copy.Do(Resume{server.id()}).ok()) return false;
-    }
-    const int new_leaders_max = RunningLeader(copy) ? 0 : 1;
-    return TimeToGoal(std::move(copy), goal, 2 * StableLeaderDuration(cluster), new_leaders_max)
-        .has_value();
+// Whether `bug` is what keeps the cluster from reaching `goal`.
+bool IsBlockedBy(Bug bug, const Cluster& cluster, const Goal& goal) {
+    Cluster mended = cluster;
+    return !RunAhead(cluster, goal).time_to_goal && mended.Do(SetBug{bug, false}).ok() &&
+           RunAhead(mended, goal).time_to_goal;
 }
 
 // Whether the goal cannot be reached before this server has written to its disk.
@@ -185,8 +127,7 @@ void CheckSettings(Analysis& why, const Goal& goal) {
         const auto server = why.options.OnlyServerWith(bug);
         if (!sim::SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server)))
             continue;
-        if (!server && IsRuleNamed(why, bug)) continue;
-        if (NeedsOnlyTimeOrResume(why.cluster, goal)) break;
+        if ((!server && IsRuleNamed(why, bug)) || !IsBlockedBy(bug, why.cluster, goal)) continue;
         why.AddObstacle({kSetting},
                         server ? _("Bug {name} is injected into {a}.")
                                : _("Bug {name} is injected into all servers."),
@@ -199,8 +140,9 @@ void Analyze(Analysis& why, const Goal& goal) {
     switch (goal.kind) {
         case Goal::Kind::kLeader:
             if (const auto old_leader = RunningLeader(why.cluster);
-                old_leader && goal.server == NodeId{})
-                CheckReplaced(why, *old_leader);
+                old_leader && goal.server == NodeId{} &&
+                !CheckReplaced(why, *old_leader, kNoLeader))
+                RequireFollowers(why, *old_leader);
             ExplainElection(why, goal.server == NodeId{} ? ExampleCandidate(why) : goal.server,
                             goal.server != NodeId{});
             break;
@@ -209,7 +151,6 @@ void Analyze(Analysis& why, const Goal& goal) {
             break;
         case Goal::Kind::kCommit:
         case Goal::Kind::kApplied:
-            why.answer = StateOfIndex(why, goal.server, goal.index);
             ExplainApply(why, goal.server, goal.index);
             break;
         case Goal::Kind::kVote:
@@ -233,30 +174,6 @@ void Analyze(Analysis& why, const Goal& goal) {
         (is_churning && !is_explained && goal.kind != Goal::Kind::kVote))
         ExplainDisruption(why);
     CheckSettings(why, goal);
-    // A fault or a missing leader is no obstacle if the decisive message has already been sent.
-    const bool blames_fault = why.HasObstacle([](Obstacle::Kind kind) {
-        return kind <= kHeld || kind == kFailingDisk || kind == kScheduledCrash ||
-               kind == kNoLeader || kind == kNotAsked;
-    });
-    if (const auto time = blames_fault ? TimeToImminentGoal(why.cluster, goal) : std::nullopt) {
-        why.preconditions.clear();
-        if (goal.kind == Goal::Kind::kVote) why.answer = {};  // It named a cleared obstacle.
-        why.AddPrecondition(_("Only time must pass."), {});
-        why.AddObstacle({kTime}, _("It will happen in {time}."), {Time("time", *time)});
-    }
-}
-
-// Sets the preconditions and the answer of `result`.
-void Explain(Analysis& why, const Goal& goal, WhyNotResult& result) {
-    if (why.cluster.imported_trace()) {
-        AnalyzeImportedTrace(why, goal);
-    } else {
-        Analyze(why, goal);
-    }
-    if (goal.kind == Goal::Kind::kLeader)
-        why.answer = goal.server == NodeId{} ? WhoCanWin(why) : WhetherItCanWin(why, goal.server);
-    result.answer = why.answer.empty() ? MainReason(why.preconditions) : std::move(why.answer);
-    result.preconditions = std::move(why.preconditions);
 }
 
 Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
@@ -271,6 +188,82 @@ Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
         return Status::Ok();
     return Refused(FormatText(_("{client} has not sent any request yet."),
                               {{"client", PrintClient(goal.client)}}));
+}
+
+bool IsCause(Obstacle::Kind kind) {
+    return kind < kBehind;
+}
+
+// Returns the first cause among the obstacles of `why` whose kind passes `test`; may be empty.
+LocalizedText FirstCause(const Analysis& why, const std::function<bool(Obstacle::Kind)>& test) {
+    for (const Precondition& precondition : why.preconditions) {
+        for (const Obstacle& obstacle : precondition.obstacles) {
+            if (!IsCause(obstacle.kind) || !test(obstacle.kind)) continue;
+            // No single one of several lost voters is the reason.
+            const bool is_one_of_several = precondition.obstacles.size() > 1 &&
+                                           !precondition.shortfall.empty() &&
+                                           (obstacle.kind <= kCut || obstacle.kind == kRefuses);
+            const LocalizedText& text = is_one_of_several ? precondition.shortfall : obstacle.text;
+            // A changed rule or a setting that makes it an obstacle is listed last.
+            const Obstacle& last = precondition.obstacles.back();
+            return last.kind == kSetting && obstacle.kind != kSetting
+                       ? JoinSentences(text, last.text)
+                       : text;
+        }
+    }
+    return {};
+}
+
+// Returns the first cause, or else the first step that is missing.
+LocalizedText FirstReason(const Analysis& why) {
+    LocalizedText reason = FirstCause(why, IsCause);
+    for (const Precondition& precondition : why.preconditions) {
+        if (reason.empty() && !precondition.obstacles.empty())
+            reason = precondition.obstacles.front().text;
+    }
+    return reason.empty() ? _("The cause is unknown.") : reason;
+}
+
+// The short answer if waiting does not reach the goal. It prefers a cause that waiting leaves.
+LocalizedText DecisiveReason(const Analysis& why, const Goal& goal, const Forecast& forecast) {
+    Analysis later{forecast.end};
+    const auto request_in = [&](const Cluster& cluster) {
+        const Request* const request = CurrentRequestOf(cluster, goal.client);
+        return request != nullptr && goal.kind == Goal::Kind::kAnswered ? request->id : 0;
+    };
+    // By then, the question may be about the client's next request.
+    if (request_in(later.cluster) == request_in(why.cluster)) Analyze(later, goal);
+    LocalizedText lasting = FirstCause(why, [&](Obstacle::Kind kind) {
+        return later.HasObstacle([&](Obstacle::Kind other) { return other == kind; });
+    });
+    if (!lasting.empty()) return lasting;
+    if (why.HasObstacle(IsCause) || !later.HasObstacle(IsCause)) return FirstReason(why);
+    return FormatText(_("If no action intervenes, this will become the obstacle: {reason}"),
+                      {{"reason", FirstReason(later)}});
+}
+
+// Adds the preconditions to `why`, and returns the short answer.
+LocalizedText Explain(Analysis& why, const Goal& goal) {
+    if (why.cluster.imported_trace()) {
+        AnalyzeImportedTrace(why, goal);
+        return FirstReason(why);
+    }
+    Analyze(why, goal);
+    const Forecast forecast = RunAhead(why.cluster, goal);
+    if (!forecast.time_to_goal) return DecisiveReason(why, goal, forecast);
+    // A fault or a missing leader is no obstacle if the decisive message has already been sent.
+    const bool blames_fault = why.HasObstacle([](Obstacle::Kind kind) {
+        return kind <= kHeld || kind == kFailingDisk || kind == kScheduledCrash ||
+               kind == kNoLeader || kind == kNotAsked;
+    });
+    const bool has_no_candidate =
+        why.HasObstacle([](Obstacle::Kind kind) { return kind == kNoCandidate; });
+    if (has_no_candidate || (blames_fault && !forecast.has_election)) why.preconditions.clear();
+    return FormatText(
+        forecast.has_election
+            ? _("If no action intervenes, it will take an election, and {time} in all.")
+            : _("If no action intervenes, it will take another {time}."),
+        {Time("time", *forecast.time_to_goal)});
 }
 
 }  // namespace
@@ -289,15 +282,13 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
     analysis.goal_reached = GoalWatch(cluster, goal).Reached(cluster);
     if (analysis.goal_reached) return analysis;
     why_not::Analysis why{cluster, history};
-    why_not::Explain(why, goal, analysis);
+    analysis.answer = why_not::Explain(why, goal);
+    analysis.preconditions = std::move(why.preconditions);
     return analysis;
 }
 
 LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
-    const LocalizedText reason = why_not::MainReason(analysis.preconditions);
-    if (reason.empty()) return analysis.question;
-    return FormatText(_("{question} {reason}"),
-                      {{"question", analysis.question}, {"reason", reason}});
+    return JoinSentences(analysis.question, analysis.answer);
 }
 
 std::string FormatWhyNotResult(const WhyNotResult& analysis, Language language) {

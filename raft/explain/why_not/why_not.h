@@ -2,7 +2,8 @@
 //
 // It reuses the protocol's own decisions: a copy of the voter judges a vote, the configuration
 // judges a majority, `JudgeCommit` a commit, and the leader a membership change. The checks for
-// faults come from raft/sim/monitors/diagnosis.h. why_not_analysis.h lists the parts.
+// faults come from raft/sim/monitors/diagnosis.h. why_not_analysis.h lists the parts. A copy of the
+// cluster runs ahead, which shows whether waiting is enough, and which obstacles last.
 //
 // Every sentence needs an experiment in tests/raft/explain/why_not/why_not_claims.h.
 #pragma once
@@ -23,6 +24,8 @@ namespace raft::explain {
 
 // One reason why a precondition is not met.
 struct Obstacle {
+    // The kinds before `kBehind` are causes, such as faults and settings. The others follow from a
+    // cause, or are normal steps of the protocol.
     enum class Kind : std::uint8_t {
         kDown,
         kPaused,
@@ -41,19 +44,20 @@ struct Obstacle {
         kReplaced,        // `server` acts as leader, but a later term has had one.
         kNoEntry,         // The log of `server` ends before `index`.
         kOlderTerm,       // The leader `server` has no entry of its term.
-        kBehind,          // `other_server` does not know that `server` holds `index`.
         kDiverged,        // `server` has committed another entry at `index` than the leader
                           // `other_server` has.
         kSuperseded,      // The entry of `server` at `index` conflicts with a committed one.
-        kSnapshot,        // `server` needs a snapshot from `other_server`.
         kSnapshotLoop,  // `other_server` compacts its log before `server` has installed a snapshot.
         kLogRepair,     // The log of `server` differs from that of the leader `other_server` at
                         // `index`.
+        kNoCandidate,   // No server can win an election.
+        kNotAsked,      // No client request or membership change is in progress.
+        kSetting,       // An option or an injected bug.
+        kBehind,        // `other_server` does not know that `server` holds `index`.
+        kSnapshot,      // `server` needs a snapshot from `other_server`.
         kOutdatedConfiguration,  // `server` does not use the latest configuration.
         kNoLeader,
-        kNotAsked,  // No client request or membership change is in progress.
-        kSetting,   // An option or an injected bug.
-        kTime,      // Only time has to pass.
+        kTime,  // Only time has to pass.
     };
     Kind kind = Kind::kTime;
     NodeId server{};
@@ -68,14 +72,16 @@ struct Precondition {
     LocalizedText text{};
     RuleCitation citation{};
     std::vector<Obstacle> obstacles{};
+    // If the obstacles leave too few voters for a quorum, says which remain; otherwise empty.
+    LocalizedText shortfall{};
 };
 
 struct WhyNotResult {
     LocalizedText question{};
     Status status{};            // An error if the question cannot be answered for this cluster.
     bool goal_reached = false;  // The goal already holds.
-    // The short answer, such as whether the server can win with its log and whose votes it can get.
-    // It may be empty.
+    // The short answer: how long the goal will take if waiting reaches it, or else the decisive
+    // obstacle. Empty if `status` is an error or the goal holds.
     LocalizedText answer{};
     std::vector<Precondition> preconditions{};
 };
@@ -85,7 +91,7 @@ struct WhyNotResult {
 [[nodiscard]] WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal,
                                          History* history = nullptr);
 
-// Returns the question, followed by its main obstacle, such as a fault or a setting, if any.
+// Returns the question, followed by the short answer.
 [[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& analysis);
 
 // Formats the analysis for a terminal.

@@ -35,7 +35,6 @@ struct Analysis {
     bool own_disk_reported = false;
     std::set<NodeId> needed_servers{};  // No majority of other servers can stand in for these.
     std::vector<Precondition> preconditions{};
-    LocalizedText answer{};
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
     [[nodiscard]] Range ElectionTimeouts() const {
@@ -59,7 +58,7 @@ struct Analysis {
         if (Met()) preconditions.pop_back();
     }
     // Whether any precondition has an obstacle whose kind passes `test`.
-    [[nodiscard]] bool HasObstacle(bool (*test)(Obstacle::Kind) = nullptr) const;
+    [[nodiscard]] bool HasObstacle(const std::function<bool(Obstacle::Kind)>& test = nullptr) const;
 };
 
 // ---- Placeholders ----
@@ -109,12 +108,6 @@ void RequireOwnDisk(Analysis& why, NodeId leader, const RuleCitation& source);
 // Judges a vote by term, votedFor and log alone, since a stopped server's timers are meaningless.
 [[nodiscard]] VoteJudged ByBallot(const Analysis& why, NodeId voter, NodeId candidate, Term term);
 void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgement);
-// The short answers to "why not S1 leader" and "why not leader".
-[[nodiscard]] LocalizedText WhetherItCanWin(const Analysis& why, NodeId id);
-[[nodiscard]] LocalizedText WhoCanWin(const Analysis& why);
-// Whether a pause would block even correct Raft: `subject` is paused, or another server is and
-// `subject` reaches no running majority. Without a subject, that must hold for every server.
-[[nodiscard]] bool WaitsForPausedServer(const Cluster& cluster, NodeId subject);
 // Returns a server with few obstacles, as the example for an election. It need not be the winner.
 [[nodiscard]] NodeId ExampleCandidate(const Analysis& why);
 void ReportNonVoter(Analysis& why, NodeId id, NodeId observer);
@@ -122,11 +115,14 @@ void ReportNonVoter(Analysis& why, NodeId id, NodeId observer);
 void RequireCandidacy(Analysis& why, NodeId id, bool must_be_this_server);
 // For a server that must time out or, as leader, send a heartbeat.
 void CheckHeldTimer(Analysis& why, NodeId id);
-// Reports and returns whether this server acts as leader although it has been replaced.
-bool CheckReplaced(Analysis& why, NodeId id);
+// Reports and returns whether this server acts as leader although it has been replaced. `kind` is
+// `kNoLeader` if any leader would do.
+bool CheckReplaced(Analysis& why, NodeId id, Obstacle::Kind kind = kReplaced);
 // `must_be_this_server` is false if `id` is only an example.
 void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server);
 void ExplainVote(Analysis& why, NodeId voter, NodeId id);
+// For a server that has the role of leader, and has not been replaced.
+void RequireFollowers(Analysis& why, NodeId leader);
 void ExplainLeaderTenure(Analysis& why, NodeId leader);
 void ReportNoLeader(Analysis& why);
 // Returns the leader, preferring `preferred`. If there is none, explains the election.
@@ -148,12 +144,11 @@ void CheckDiverged(Analysis& why, NodeId id, NodeId leader);
 // Reports and returns whether the entry of `id` at `index` conflicts with a committed one, or
 // follows such an entry.
 bool CheckSuperseded(Analysis& why, NodeId id, Index index);
+// REQUIRES: `id` is a leader, or has the longest log.
 void RequireLogEntry(Analysis& why, NodeId id, Index index);
 void RequireOwnEntry(Analysis& why, NodeId leader);
 // A new leader must commit an entry of its term before it serves reads or changes membership.
 void RequireFirstCommit(Analysis& why, NodeId leader);
-// Says whether `index` is committed anywhere, and if not, which logs have the entry of `id`.
-[[nodiscard]] LocalizedText StateOfIndex(const Analysis& why, NodeId id, Index index);
 // Also explains the commit, if `id` has not committed `index`.
 void ExplainApply(Analysis& why, NodeId id, Index index);
 void ExplainMembership(Analysis& why, NodeId id);

@@ -139,6 +139,21 @@ void CheckClientLink(Analysis& why, const Request& request) {
     why.DropIfMet();
 }
 
+// For a request that `id` has appended to its log as `entry`.
+void ExplainAppendedWrite(Analysis& why, NodeId id, EntryId entry) {
+    const auto leader = RunningLeader(why.cluster);
+    if (!leader || why.NodeOf(*leader).current_term() <= entry.term ||
+        entry.index <= why.NodeOf(*leader).log().base().index ||
+        why.NodeOf(*leader).log().Matches(entry))
+        return ExplainApply(why, id, entry.index);
+    why.AddPrecondition(_("The leader must have the request's entry."), {}, kNeedsCopies);
+    why.AddObstacle({kReplaced, id, *leader, entry.index},
+                    _("{a} accepted the request in term {term}, but has been deposed, and the new "
+                      "leader {b} does not have its entry."),
+                    {A(id), B(*leader), {"term", entry.term}});
+    CheckSuperseded(why, id, entry.index);
+}
+
 void ExplainPendingWrite(Analysis& why, const Request& request) {
     for (const ForwardedRequest& forwarded : why.sim.clients.forwarded_requests()) {
         if (forwarded.request_id != request.id || !request.is_single_attempt) continue;
@@ -152,7 +167,7 @@ void ExplainPendingWrite(Analysis& why, const Request& request) {
         for (const UnansweredRequest& pending :
              why.cluster.server(*target_server).pending_requests()) {
             if (pending.request_id == request.id)
-                return ExplainApply(why, *target_server, pending.entry_id.index);
+                return ExplainAppendedWrite(why, *target_server, pending.entry_id);
         }
         RequireRunning(why, *target_server);
     }

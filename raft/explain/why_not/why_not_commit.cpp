@@ -45,7 +45,15 @@ void CheckUnreached(Analysis& why, NodeId leader, Need need, const Test& has_ans
         if (!has_answered(id) && AreConnected(why.sim, leader, id)) CheckNewerTerm(why, id, leader);
         if (why.obstacles().size() == old_obstacle_count) unblocked_voters.push_back(id);
     }
-    if (IsQuorum(why, leader, need, unblocked_voters)) why.obstacles().clear();
+    if (IsQuorum(why, leader, need, unblocked_voters)) {
+        why.obstacles().clear();
+    } else {
+        why.preconditions.back().shortfall = FormatText(
+            _("The leader {a} can count only on {voters}, and needs {majority}."),
+            {A(leader), {"voters", PrintSet(unblocked_voters)}, Quorum(why, leader, need)});
+        if (needs_disk_write)
+            CheckChangedRules(why, leader, {Bug::kCommitQuorum4, Bug::kCommitUnanimously});
+    }
     // The citation describes correct Raft, so it does not apply to a changed quorum.
     if (HasChangedQuorum(why, leader, need)) why.preconditions.back().citation = {};
 }
@@ -195,6 +203,16 @@ void ExplainReplicaCount(Analysis& why, NodeId leader, Index index) {
     ExplainTakeover(why, leader);
 }
 
+// `leader` is the present or the next one. `is_requested`: it is already working on the change.
+void RequireChange(Analysis& why, NodeId id, NodeId leader, bool is_requested) {
+    why.AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
+                        kNeedsChange);
+    if (is_requested || why.sim.HasWaitingChange()) return;
+    why.AddObstacle({kNotAsked, id, leader}, _("{b} has no pending change that makes {a} a voter."),
+                    {A(id), B(leader)});
+    ReportNonVoter(why, id, leader);
+}
+
 void RequireCatchUp(Analysis& why, NodeId id) {
     why.AddPrecondition(_("{a} should catch up before it becomes a voter."), {A(id)},
                         kNeedsCatchUp);
@@ -209,9 +227,7 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
     const auto& change = node.leading()->pending_change;
     const bool is_requested = change && change->target_configuration().IsVoter(id);
     const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
-    why.AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
-                        kNeedsChange);
-    if (!is_requested) ReportNonVoter(why, id, leader);
+    RequireChange(why, id, leader, is_requested);
     if (!is_requested && verdict != ChangeVerdict::kAccepted) {
         why.AddObstacle({kTime, leader},
                         verdict == ChangeVerdict::kNoOwnCommit
@@ -221,6 +237,7 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
                                 "transfer is in progress."),
                         {A(leader)});
     }
+    why.DropIfMet();
     if (verdict == ChangeVerdict::kNoOwnCommit) RequireFirstCommit(why, leader);
     if (node.configuration_pending()) {
         ExplainReplicaCount(why, leader, node.configuration_index());
@@ -251,7 +268,10 @@ void ExplainCommit(Analysis& why, NodeId id, Index index) {
     if (leader) {
         ExplainReplicaCount(why, sender, index);
     } else {
-        RequireLogEntry(why, sender, index);
+        // Any server may become the leader.
+        const auto last_index = [](const Server& one) { return one.node().log().last_index(); };
+        RequireLogEntry(why, std::ranges::max_element(why.cluster.servers(), {}, last_index)->id(),
+                        index);
     }
     if (sender == id) return;
     if (leader && !why.NodeOf(sender).configuration().IsMember(id) &&
@@ -334,23 +354,26 @@ void RequireLogEntry(Analysis& why, NodeId id, Index index) {
     if (last_index >= index) return;
     why.AddPrecondition(_("The leader must have an entry at index {index}."), {{"index", index}},
                         kNeedsLeader);
+    const auto& violations = why.cluster.violations();
+    if (why.sim.safety_monitor.committed_log().last_index() >= index && !violations.empty()) {
+        why.preconditions.back().citation = kNeedsDisks;
+        why.AddObstacle(
+            {kNoEntry, id, {}, index},
+            _("That index has been committed before, and safety has been violated: {detail}."),
+            {{"detail", violations.front().detail}});
+    }
     const Configuration& members = node.ConfigurationAsOf(last_index);
     why.AddObstacle({kNoEntry, id, {}, index},
-                    members.joint() && index == last_index + 1
+                    node.leading() == nullptr ? _("No log has an entry at index {index}.")
+                    : members.joint() && index == last_index + 1
                         ? _("{a}'s log ends at index {n}, without the entry that "
                             "completes the membership change from {old} to {new}.")
                         : _("{a}'s log ends at index {n}."),
                     {A(id),
+                     {"index", index},
                      {"n", last_index},
                      {"old", PrintSet(members.outgoing_voters)},
                      {"new", PrintSet(members.voters)}});
-    const auto& violations = why.cluster.violations();
-    if (why.sim.safety_monitor.committed_log().last_index() < index || violations.empty()) return;
-    why.preconditions.back().citation = kNeedsDisks;
-    why.AddObstacle(
-        {kNoEntry, id, {}, index},
-        _("That index has been committed before, and safety has been violated: {detail}."),
-        {{"detail", violations.front().detail}});
 }
 
 void RequireOwnEntry(Analysis& why, NodeId leader) {
@@ -360,6 +383,7 @@ void RequireOwnEntry(Analysis& why, NodeId leader) {
                         {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
     why.AddObstacle({kOlderTerm, leader}, _("{a} has no entry from term {term}."),
                     {A(leader), {"term", node.current_term()}});
+    CheckChangedRules(why, leader, {Bug::kNoopAsHeartbeat});
 }
 
 void RequireFirstCommit(Analysis& why, NodeId leader) {
@@ -373,29 +397,6 @@ void RequireFirstCommit(Analysis& why, NodeId leader) {
     }
     if (!log.empty() && log.base().term != log.last().term)
         ExplainReplicaCount(why, leader, log.FirstIndexOfTermAt(log.last_index()));
-}
-
-LocalizedText StateOfIndex(const Analysis& why, NodeId id, Index index) {
-    const Node& node = why.NodeOf(id);
-    const auto term = node.log().TermAt(index);
-    MsgId text = term ? _("No server has committed index {index}. {a}'s entry there, from term "
-                          "{term}, is in the logs of {servers}.")
-                      : _("No server has committed index {index}, and {a} has no entry there.");
-    // The monitor has not seen the entries of a snapshot that was set by `given`.
-    bool is_committed = index <= why.sim.safety_monitor.committed_log().last_index();
-    std::vector<NodeId> holders;
-    for (const Server& server : why.cluster.servers()) {
-        is_committed |= index <= server.node().commit_index();
-        if (server.node().log().TermAt(index) == term) holders.push_back(server.id());
-    }
-    if (is_committed) text = _("Index {index} is committed, but {a}'s commitIndex is only {n}.");
-    if (index <= node.commit_index())
-        text = _("{a} has committed index {index}, but has not applied it yet.");
-    return FormatText(text, {A(id),
-                             {"index", index},
-                             {"term", term.value_or(0)},
-                             {"servers", PrintSet(holders)},
-                             {"n", node.commit_index()}});
 }
 
 void ExplainApply(Analysis& why, NodeId id, Index index) {
@@ -413,9 +414,8 @@ void ExplainMembership(Analysis& why, NodeId id) {
     if (const auto leader = RequireLeader(why)) return ExplainAdmission(why, *leader, id);
     const NodeId next_leader = ExampleCandidate(why);
     if (why.NodeOf(next_leader).configuration().IsVoter(id)) return;
-    why.AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
-                        kNeedsChange);
-    ReportNonVoter(why, id, next_leader);
+    RequireChange(why, id, next_leader, /*is_requested=*/false);
+    why.DropIfMet();
     RequireCatchUp(why, id);
     CheckStopped(why, id);
     CheckDisk(why, id);

@@ -116,7 +116,7 @@ FormatArg Analysis::Since(EventId event) const {
                              : LocalizedText()};
 }
 
-bool Analysis::HasObstacle(bool (*test)(Obstacle::Kind)) const {
+bool Analysis::HasObstacle(const std::function<bool(Obstacle::Kind)>& test) const {
     return std::ranges::any_of(preconditions, [&](const Precondition& precondition) {
         return std::ranges::any_of(precondition.obstacles, [&](const Obstacle& obstacle) {
             return test == nullptr || test(obstacle.kind);

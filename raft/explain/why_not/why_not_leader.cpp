@@ -90,16 +90,6 @@ std::vector<NodeId> CountedVoters(const Analysis& why, NodeId id) {
     return voters;
 }
 
-// Returns the voters that would accept the log of `id` in a new term.
-std::vector<NodeId> VotesByLog(const Analysis& why, NodeId id, bool connected_only) {
-    std::vector<NodeId> voters = CountedVoters(why, id);
-    std::erase_if(voters, [&](NodeId voter) {
-        return !LogSuffices(why.sim, voter, id) ||
-               (connected_only && !AreConnected(why.sim, id, voter));
-    });
-    return voters;
-}
-
 // Whether the voter's current vote is for this server, in this server's current term.
 bool Granted(const Analysis& why, NodeId voter, NodeId id) {
     return why.NodeOf(voter).voted_for() == id &&
@@ -166,24 +156,9 @@ bool IsPassiveVoter(const Analysis& why, NodeId id) {
 }
 
 bool CanWinNow(const Analysis& why, NodeId id) {
-    return MayCampaign(why, id) &&
-           IsQuorum(why, id, Need::kVote, VotesByLog(why, id, /*connected_only=*/true));
-}
-
-// Whether `id` is asking for votes or pre-votes with a log that too few voters accept.
-bool IsCandidateBehind(const Analysis& why, NodeId id) {
-    const Role role = why.NodeOf(id).role();
-    return IsRunning(why.sim, id) && (role == Role::kCandidate || role == Role::kPreCandidate) &&
-           MayCampaign(why, id) && !HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
-               return LogSuffices(why.sim, voter, id);
+    return MayCampaign(why, id) && HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
+               return AreConnected(why.sim, id, voter) && LogSuffices(why.sim, voter, id);
            });
-}
-
-// Whether `id` and enough of those that would vote for it can save and send a vote.
-bool CanSaveVotes(const Analysis& why, NodeId id) {
-    std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/true);
-    std::erase_if(votes, [&](NodeId voter) { return LosesVote(why, voter); });
-    return !LosesVote(why, id) && IsQuorum(why, id, Need::kVote, votes);
 }
 
 // Returns the leader whose heartbeats can reach `id` and reset its election timer, if any.
@@ -205,6 +180,16 @@ std::optional<NodeId> HeardLeader(const Analysis& why, NodeId id) {
     return is_held || is_lost || is_blocked || why.cluster.server(*leader).timer_held()
                ? std::nullopt
                : leader;
+}
+
+// Reports why `voter` would refuse `candidate` in a new term. Leader stickiness is no obstacle
+// once the leader's heartbeats have stopped.
+void CheckFutureVote(Analysis& why, NodeId voter, NodeId candidate) {
+    const VoteJudged vote = SimulateFutureVote(why, voter, candidate);
+    const bool is_passing = IsLeaderStickiness(vote.verdict) &&
+                            vote.verdict != VoteVerdict::kLeads && !HeardLeader(why, voter);
+    if (is_passing && LogSuffices(why.sim, voter, candidate)) return;
+    ReportVoteRejection(why, voter, vote);
 }
 
 void ReportFollowing(Analysis& why, NodeId id, NodeId leader) {
@@ -277,6 +262,30 @@ void CheckRivals(Analysis& why, NodeId id, const std::vector<NodeId>& willing_vo
     }
 }
 
+// Lists the servers that could win an election, by their logs and links.
+void RequireElectableServer(Analysis& why) {
+    std::vector<NodeId> electable;
+    bool is_majority_connected = false;
+    for (const Server& server : why.cluster.servers()) {
+        // The sentences below assume that any voter can win with a majority.
+        if (HasChangedQuorum(why, server.id(), Need::kVote) || IsPassiveVoter(why, server.id()))
+            return;
+        if (CanWinNow(why, server.id())) electable.push_back(server.id());
+        is_majority_connected |= ReachesMajority(why.sim, server.id());
+    }
+    why.AddPrecondition(
+        electable.empty()
+            ? _("A candidate must reach a majority that accepts its log.")
+            : _("A candidate must reach a majority that accepts its log; these can: {servers}."),
+        {{"servers", PrintSet(electable)}});
+    if (!electable.empty()) return;
+    why.AddObstacle({kNoCandidate},
+                    is_majority_connected
+                        ? _("No server can reach a majority that accepts its log.")
+                        : _("No server can reach a majority."),
+                    {});
+}
+
 void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
     const Node& node = why.NodeOf(id);
     RequireCandidacy(why, id, must_be_this_server);
@@ -338,7 +347,7 @@ void ExplainLastElection(Analysis& why, NodeId id) {
         if (why.NodeOf(id).candidate_votes()->ResponseOf(voter) == VoteResponse::kYes ||
             (Granted(why, voter, id) && IsVotePossible(why, voter, id))) {
             votes.push_back(voter);
-        } else if (!Granted(why, voter, id) &&
+        } else if (why.cluster.server(voter).up() && !Granted(why, voter, id) &&
                    ByBallot(why, voter, id, term).verdict == VoteVerdict::kGranted) {
             why.AddObstacle({kTime, voter, id}, _("{a} is allowed to vote for it, but has not."),
                             {A(voter)});
@@ -349,12 +358,10 @@ void ExplainLastElection(Analysis& why, NodeId id) {
             {kTime, id}, _("{servers} voted for {candidate} in term {term}."),
             {{"servers", PrintSet(votes)}, {"candidate", PrintServer(id)}, {"term", term}});
     }
-    const bool needs_only_resume = WaitsForPausedServer(why.cluster, id) &&
-                                   IsQuorum(why, id, Need::kVote, voters_after_resume);
-    if (!needs_only_time && !needs_only_resume)
-        CheckChangedRules(why, id,
-                          {Bug::kFirstServerCampaigns, Bug::kCandidateWaits, Bug::kNoSelfVote,
-                           Bug::kAskAMajority});
+    if (needs_only_time) return;
+    if (!IsQuorum(why, id, Need::kVote, voters_after_resume))
+        CheckChangedRules(why, id, {Bug::kFirstServerCampaigns, Bug::kCandidateWaits});
+    CheckChangedRules(why, id, {Bug::kNoSelfVote, Bug::kAskAMajority});
 }
 
 // Whether a term can travel from `from` to `to`, directly or through one other server.
@@ -424,79 +431,9 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
         CheckChangedRules(why, voter, {kVoteOnce});
 }
 
-LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
-    if (IsPassiveVoter(why, id)) return {};
-    if (!MayCampaign(why, id))
-        return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
-                          {A(id)});
-    // If even all voters are too few for the changed quorum, the log is irrelevant.
-    if (HasChangedQuorum(why, id, Need::kVote) &&
-        !IsQuorum(why, id, Need::kVote, VotersFor(why, id)))
-        return {};
-    const std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/false);
-    MsgId text =
-        _("{a} cannot win an election with its log: it can get votes only from "
-          "{voters}, and needs {majority}.");
-    if (CanWinNow(why, id) && !CanSaveVotes(why, id)) {
-        text =
-            _("{a} could win an election with its log, but a disk fault or a scheduled crash "
-              "blocks a vote that it needs.");
-    } else if (CanWinNow(why, id)) {
-        text =
-            _("{a} can win an election with its log: it can get votes from {voters}, and "
-              "needs {majority}.");
-    } else if (IsQuorum(why, id, Need::kVote, votes) && !IsRunning(why.sim, id)) {
-        text = why.cluster.server(id).up()
-                   ? _("{a} is paused, but its log would let it win an election.")
-                   : _("{a} is down, but its log would let it win an election.");
-    } else if (IsQuorum(why, id, Need::kVote, votes)) {
-        text =
-            _("{a} could win an election with its log, with votes from {voters}. But it "
-              "needs {majority}, and stopped servers or cut links leave too few.");
-    }
-    return FormatText(text, {A(id), {"voters", PrintSet(votes)}, Quorum(why, id, Need::kVote)});
-}
-
-bool WaitsForPausedServer(const Cluster& cluster, NodeId subject) {
-    const auto waits = [&](const Server& server) {
-        return server.paused() || !ReachesMajority(cluster.simulation(), server.id());
-    };
-    if (std::ranges::none_of(cluster.servers(), &Server::paused)) return false;
-    return subject != NodeId{} && cluster.Has(subject)
-               ? waits(cluster.server(subject))
-               : std::ranges::all_of(cluster.servers(), waits);
-}
-
-LocalizedText WhoCanWin(const Analysis& why) {
-    std::vector<NodeId> winners;
-    for (const Server& server : why.cluster.servers()) {
-        // The sentences below assume that any voter can win with a majority.
-        if (HasChangedQuorum(why, server.id(), Need::kVote) || IsPassiveVoter(why, server.id()))
-            return {};
-        if (CanWinNow(why, server.id())) winners.push_back(server.id());
-    }
-    if (std::erase_if(winners, [&](NodeId id) { return !CanSaveVotes(why, id); }) > 0 &&
-        winners.empty())
-        return _(
-            "No server can win a new election now: disk faults or scheduled crashes block "
-            "the votes.");
-    LocalizedText text = FormatText(
-        winners.empty() ? _("No server can win a new election now: none can reach a "
-                            "majority that accepts its log.")
-                        : _("These servers can reach a majority that accepts their logs, "
-                            "and so can win an election: {servers}."),
-        {{"servers", PrintSet(winners)}});
-    // Also explain the visible candidates that cannot win; the rest is about a possible winner.
-    for (const Server& server : why.cluster.servers()) {
-        if (!winners.empty() && IsCandidateBehind(why, server.id()))
-            text = JoinSentences(text, WhetherItCanWin(why, server.id()));
-    }
-    return text;
-}
-
 NodeId ExampleCandidate(const Analysis& why) {
     NodeId best{1};
-    std::tuple<bool, bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
+    std::tuple<bool, bool, bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
     for (const Server& server : why.cluster.servers()) {
         const NodeId id = server.id();
         const auto log_suffices = [&](NodeId voter) { return LogSuffices(why.sim, voter, id); };
@@ -507,10 +444,12 @@ NodeId ExampleCandidate(const Analysis& why) {
         };
         const bool can_campaign = server.node().election_timer_runs() ||
                                   MayWinLastElection(why, id) ||
-                                  (server.paused() && server.node().leading() != nullptr);
+                                  (server.paused() && server.node().leading() != nullptr &&
+                                   !SupersedingTerm(why.cluster, id));
         const std::tuple rank{can_campaign,
                               HasQuorum(why, id, Need::kVote, can_vote),
                               HasQuorum(why, id, Need::kVote, log_suffices),
+                              IsRunning(why.sim, id),
                               !HeardLeader(why, id),
                               server.node().role() == Role::kCandidate,
                               std::ranges::count_if(VotersFor(why, id), can_vote),
@@ -544,20 +483,23 @@ void CheckHeldTimer(Analysis& why, NodeId id) {
                     {A(id)});
 }
 
-bool CheckReplaced(Analysis& why, NodeId id) {
+bool CheckReplaced(Analysis& why, NodeId id, Obstacle::Kind kind) {
     const auto term =
         why.NodeOf(id).leading() != nullptr ? SupersedingTerm(why.cluster, id) : std::nullopt;
     if (!term) return false;
     why.AddPrecondition(_("{a}, the leader of term {term}, must not have been replaced."),
                         {A(id), {"term", why.NodeOf(id).current_term()}}, kNeedsTerm);
-    why.AddObstacle({kReplaced, id},
-                    _("A leader was elected in term {term}, which {a} does not know."),
+    why.AddObstacle({kind, id}, _("A leader was elected in term {term}, which {a} does not know."),
                     {A(id), {"term", *term}});
     return true;
 }
 
 void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
-    if (must_be_this_server) why.needed_servers.insert(id);
+    if (must_be_this_server) {
+        why.needed_servers.insert(id);
+    } else {
+        RequireElectableServer(why);
+    }
     if (must_be_this_server && CheckReplaced(why, id)) {
         CheckStopped(why, id);
         for (const NodeId voter : VotersFor(why, id)) {
@@ -570,7 +512,9 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
     if (node.leading() != nullptr) {
         why.AddPrecondition(_("To act as leader, {a} must be running."), {A(id)});
         CheckStopped(why, id);
-        return why.DropIfMet();
+        if (!why.Met()) return;
+        why.DropIfMet();
+        return RequireFollowers(why, id);
     }
     ExplainCandidacy(why, id, must_be_this_server);
     if (IsInLastElection(why, id)) return ExplainLastElection(why, id);
@@ -584,10 +528,13 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
         CheckLink(why, id, voter, Need::kVote);
         if (voter != id) CheckDisk(why, voter);
         if (AreConnected(why.sim, id, voter) || !LogSuffices(why.sim, voter, id))
-            ReportVoteRejection(why, voter, SimulateFutureVote(why, voter, id));
+            CheckFutureVote(why, voter, id);
         if (why.obstacles().size() == old_obstacle_count) willing_voters.push_back(voter);
     }
     if (!IsQuorum(why, id, Need::kVote, willing_voters)) {
+        why.preconditions.back().shortfall =
+            FormatText(_("{a} can count only on the votes of {voters}, and needs {majority}."),
+                       {A(id), {"voters", PrintSet(willing_voters)}, Quorum(why, id, Need::kVote)});
         CheckChangedRules(why, id, {Bug::kNoSelfVote, Bug::kAskAMajority});
         return CheckConfiguration(why, id);
     }
@@ -655,18 +602,14 @@ void ExplainVote(Analysis& why, NodeId voter, NodeId id) {
                                 : SimulateCampaign(why, voter, id, term + 1));
     }
     if (voter != id) CheckDisk(why, voter);
-    if (why.Met()) {
+    if (why.Met() && (!IsRunning(why.sim, voter) || LosesVote(why, voter))) {
+        CheckStopped(why, voter);
+    } else if (why.Met()) {
         why.AddObstacle(
             {kTime, voter, id},
-            !IsRunning(why.sim, voter) || LosesVote(why, voter)
-                ? _("{a}'s currentTerm, votedFor and log would let it vote for {b}.")
-            : is_pre_vote ? _("{a} would vote for {b}, which first needs a majority of pre-votes.")
-                          : _("{a} would vote for {b} if the RequestVote arrived now."),
+            is_pre_vote ? _("{a} would vote for {b}, which first needs a majority of pre-votes.")
+                        : _("{a} would vote for {b} if the RequestVote arrived now."),
             {A(voter), B(id)});
-    }
-    why.answer = why.obstacles().front().text;
-    for (const Obstacle& obstacle : why.obstacles()) {
-        if (obstacle.kind == kSetting) why.answer = JoinSentences(why.answer, obstacle.text);
     }
     if (voter != id && CampaignsInVain(why, voter)) CheckConfiguration(why, voter);
     if (!is_campaigning && Granted(why, voter, id)) {
@@ -677,13 +620,31 @@ void ExplainVote(Analysis& why, NodeId voter, NodeId id) {
     }
 }
 
+void RequireFollowers(Analysis& why, NodeId leader) {
+    RequireQuorumContact(why, leader, kNeedsCopies, /*needs_disk_write=*/false);
+    const Micros silence = why.sim.now - why.cluster.server(leader).HeardMajorityAt(why.sim.now);
+    if (why.Met() && silence > why.options.node.election_timeout_max) {
+        CheckHeldTimer(why, leader);
+        why.AddObstacle({kTime, leader}, _("{a} has not heard from a majority for {time}."),
+                        {A(leader), Time("time", silence)});
+    }
+    const bool followers_suffice = MajoritySatisfies(why.sim, leader, [&](NodeId id) {
+        return id != leader && AreConnected(why.sim, leader, id);
+    });
+    if (why.options.node.check_quorum && !followers_suffice)
+        CheckChangedRules(why, leader, {Bug::kCheckQuorumWithoutSelf});
+    why.DropIfMet();
+}
+
 void ExplainLeaderTenure(Analysis& why, NodeId leader) {
     if (SupersedingTerm(why.cluster, leader)) return;
+    RequireFollowers(why, leader);
+    const Micros tenure = why.cluster.now() - why.sim.stall_detector.leader_since();
+    if (tenure >= StableLeaderDuration(why.cluster)) return;
     why.AddPrecondition(_("{a} must remain leader for ten election timeouts, {time}."),
                         {A(leader), Time("time", StableLeaderDuration(why.cluster))});
-    why.AddObstacle(
-        {kTime, leader}, _("{a} has been leader for {time} without a pause."),
-        {A(leader), Time("time", why.cluster.now() - why.sim.stall_detector.leader_since())});
+    why.AddObstacle({kTime, leader}, _("{a} has been leader for {time} without a pause."),
+                    {A(leader), Time("time", tenure)});
 }
 
 void ReportNoLeader(Analysis& why) {
@@ -697,7 +658,7 @@ std::optional<NodeId> RequireLeader(Analysis& why, NodeId preferred) {
                             : RunningLeader(why.cluster);
     if (leader) {
         const NodeId newest_leader = *RunningLeader(why.cluster);
-        if (newest_leader == leader && CheckReplaced(why, newest_leader)) {
+        if (newest_leader == leader && CheckReplaced(why, newest_leader, kNoLeader)) {
             ExplainElection(why, ExampleCandidate(why), false);
             return leader;
         }
@@ -740,7 +701,7 @@ void ExplainTakeover(Analysis& why, NodeId leader) {
     if (HeardLeader(why, successor) == leader) ReportFollowing(why, successor, leader);
     for (const NodeId voter : VotersFor(why, successor)) {
         if (voter != leader && AreConnected(why.sim, successor, voter))
-            ReportVoteRejection(why, voter, SimulateFutureVote(why, voter, successor));
+            CheckFutureVote(why, voter, successor);
     }
     if (why.Met()) return why.DropIfMet();
     why.AddObstacle({kSetting}, _("Without CheckQuorum, {a} does not step down on its own."),
@@ -789,16 +750,6 @@ void ExplainDisruption(Analysis& why) {
         }
     }
     why.DropIfMet();  // The causes above are not all that can depose a leader.
-    if (!why.options.node.check_quorum || !current_leader) return;
-    RequireQuorumContact(
-        why, leader,
-        {_("With CheckQuorum, a leader that does not hear from a majority steps down."), "",
-         "§6.2"},
-        false);
-    const bool followers_suffice = MajoritySatisfies(why.sim, leader, [&](NodeId id) {
-        return id != leader && AreConnected(why.sim, leader, id);
-    });
-    if (!followers_suffice) CheckChangedRules(why, leader, {Bug::kCheckQuorumWithoutSelf});
 }
 
 }  // namespace raft::explain::why_not

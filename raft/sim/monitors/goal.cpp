@@ -35,6 +35,17 @@ bool HasVoted(const Server& voter, const Node& candidate) {
            saved_state.term == voter.node().current_term();
 }
 
+// Whether a majority can still follow `leader`, and has replied within an election timeout.
+bool IsFollowed(const Cluster& cluster, const Server& leader) {
+    const Simulation& sim = cluster.simulation();
+    const auto can_follow = [&](NodeId id) {
+        return AreConnected(sim, leader.id(), id) &&
+               cluster.server(id).node().current_term() <= leader.node().current_term();
+    };
+    return MajoritySatisfies(sim, leader.id(), can_follow) &&
+           sim.now - leader.HeardMajorityAt(sim.now) <= sim.options.node.election_timeout_max;
+}
+
 }  // namespace
 
 std::optional<NodeId> RunningLeader(const Cluster& cluster) {
@@ -89,7 +100,8 @@ bool GoalWatch::Reached(const Cluster& cluster) const {
     const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
     const auto is_leader = [&](std::optional<NodeId> id) {
         return id && node(*id).leading() != nullptr && cluster.server(*id).up() &&
-               !cluster.server(*id).paused() && !SupersedingTerm(cluster, *id);
+               !cluster.server(*id).paused() && !SupersedingTerm(cluster, *id) &&
+               (cluster.imported_trace() || IsFollowed(cluster, cluster.server(*id)));
     };
     switch (goal_.kind) {
         case Goal::Kind::kLeader:

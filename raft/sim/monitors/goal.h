@@ -15,12 +15,13 @@ struct Request;
 
 struct Goal {
     enum class Kind : std::uint8_t {
-        kLeader,    // `server` (any server if unset) is running, leads and has not been replaced.
-        kStable,    // Such a leader has led without a pause for `StableLeaderDuration`.
-        kCommit,    // The commitIndex of `server` is at least `index`.
-        kApplied,   // The lastApplied of `server` is at least `index`.
-        kVote,      // `server` has saved its vote for `candidate`, which is still candidate or
-                    // leader in the term of that vote.
+        kLeader,   // `server` (any server if unset) is a running leader that has not been replaced,
+                   // and that a majority follows.
+        kStable,   // Such a leader has led without a pause for `StableLeaderDuration`.
+        kCommit,   // The commitIndex of `server` is at least `index`.
+        kApplied,  // The lastApplied of `server` is at least `index`.
+        kVote,     // `server` has saved its vote for `candidate`, which is still candidate or
+                   // leader in the term of that vote.
         kAnswered,  // The request of `client` is acknowledged.
         kMember,    // `server` is a voter in the latest committed configuration.
     };

@@ -74,7 +74,7 @@ TEST_CASE("fuzz: a replay answers its last question even if no fault is to blame
         return cli::RunProgram({"run", folder.PathOf("run.raft")}, {});
     });
     REQUIRE(has_run);
-    CHECK(folder.Read("out").value().ends_with("unless it is reset.\n"));
+    CHECK(folder.Read("out").value().ends_with("ms in all.\n"));
 }
 #endif
 

@@ -74,7 +74,7 @@ expect 1 --break commit-unanimously
     fail "the JSON does not say what blocks the commit"
 # The simulator does not watch for this kind of stall, so the script asks about it.
 expect 1 --set apply=manual --servers 1 --seeds 8
-"$program" run - <"$folder/out" | grep '^S1 has committed .* but has not applied' >/dev/null ||
+"$program" run - <"$folder/out" | grep '^The option apply is set to manual' >/dev/null ||
     fail "the replay does not show what the fuzzer waited for"
 "$program" run - <"$folder/out" | tail -n 1 | grep '^The run ends with an unmet goal. Why has S1 not applied' >/dev/null ||
     fail "the replay does not end with what the fuzzer waited for"

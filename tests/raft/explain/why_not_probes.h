@@ -93,6 +93,20 @@ struct Trial {
         return past.wins.empty() || past.wins.back().first <= node.current_term();
     }
 
+    // Whether a majority runs, is linked to `id`, accepts its term, and has recently replied.
+    [[nodiscard]] bool IsFollowed(NodeId id) const {
+        if (cluster.imported_trace()) return true;
+        const Server& leader = cluster.server(id);
+        const Ids followers = Where(cluster, [&](NodeId other) {
+            return Runs(cluster, other) && !cluster.network().IsCut(id, other) &&
+                   !cluster.network().IsCut(other, id) &&
+                   cluster.server(other).node().current_term() <= leader.node().current_term();
+        });
+        return IsQuorum(leader.node().configuration(), followers) &&
+               cluster.now() - leader.HeardMajorityAt(cluster.now()) <=
+                   cluster.options().node.election_timeout_max;
+    }
+
     [[nodiscard]] bool IsCommittedVoter(NodeId id) const {
         const Log& log = cluster.simulation().safety_monitor.committed_log();
         for (Index index = log.last_index(); index > log.base().index; --index) {
@@ -130,7 +144,7 @@ struct Trial {
         }
         const Micros tenure = 10 * cluster.options().node.election_timeout_max;
         return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
-            if (!Leads(server.id())) return false;
+            if (!Leads(server.id()) || !IsFollowed(server.id())) return false;
             if (goal.kind == kStable)
                 return cluster.now() - past.leading_since.at(server.id()) >= tenure;
             return goal.server == NodeId{} || goal.server == server.id();

@@ -150,9 +150,9 @@ TEST_CASE("drive: why not answers with preconditions and their obstacles") {
     session::JsonDriver drive;
     for (const char* line : {"cluster 2", "crash S1"}) CHECK(drive.Answer(line).at("ok") == true);
     const Json answer = drive.Answer("why not leader");
-    CHECK(answer.at("preconditions").at(1).at("dissertation") == "§3.4");
+    CHECK(answer.at("preconditions").at(2).at("dissertation") == "§3.4");
     CHECK(answer.at("preconditions")
-              .at(1)
+              .at(2)
               .at("obstacles")
               .at(0)
               .get<std::string>()

@@ -9,6 +9,7 @@
 
 #include "raft/explain/events/translator.h"
 #include "raft/explain/why_not/why_not.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/enum_names.h"
 #include "raft/sim/types/print.h"
@@ -192,6 +193,27 @@ inline bool TimesOutWithin(const Cluster& cluster, NodeId id, Micros limit) {
            node.election_timeout() * kRatioOne <= limit * cluster.server(id).clock().rate();
 }
 
+// Waits for the goal as long as `why not` looks ahead, but not beyond a scheduled action, which may
+// remove any obstacle.
+inline Trial Waited(const Claim& c) {
+    Trial trial = c.run.Copy();
+    int steps_left = 20'000;
+    trial.RunUntil(20 * c.options().node.election_timeout_max - 1, [&] {
+        return c.Reached(trial) || steps_left-- == 0 ||
+               (trial.cluster.next_scheduled_command_id() &&
+                !trial.cluster.simulation().HasWaitingChange());
+    });
+    return trial;
+}
+
+template <bool kHasElection>
+bool TakesTime(const Claim& c) {
+    Trial trial = c.run.Copy();
+    return trial.RunUntil(c.Time("time") + kMillisecond, [&] { return c.Reached(trial); }) &&
+           c.IsTime("time", trial.cluster.now() - c.cluster().now()) &&
+           kHasElection == (trial.past.wins.size() > c.run.past.wins.size());
+}
+
 inline constexpr ClaimKind kServerClaims[] = {
     {"{a} must be running.", MustRun},
     {"{a} is down (since {time}).",
@@ -310,34 +332,50 @@ inline constexpr ClaimKind kServerClaims[] = {
              c.NodeOf(c.obstacle->server).options().bugs.List(),
              [&](Bug bug) { return sim::SpecOf(bug).description.english() == c["what"]; });
      }},
-    {"Only time must pass.", IsRule},
-    {"It will happen in {time}.",
+    {"If no action intervenes, it will take another {time}.", TakesTime<false>},
+    {"If no action intervenes, it will take an election, and {time} in all.", TakesTime<true>},
+    {"If no action intervenes, this will become the obstacle: {reason}",
      [](const Claim& c) {
-         Trial trial = c.run.Copy();
-         return trial.RunUntil(c.Time("time") + kMillisecond, [&] { return c.Reached(trial); }) &&
-                c.IsTime("time", trial.cluster.now() - c.cluster().now());
+         const Trial trial = Waited(c);
+         const auto is_told = [&](const LocalizedText& text) {
+             return !text.empty() && c["reason"].starts_with(text.english());
+         };
+         bool is_found = false;
+         for (const Precondition& later : ExplainWhyNot(trial.cluster, c.goal).preconditions) {
+             is_found |= is_told(later.shortfall) ||
+                         std::ranges::any_of(later.obstacles, is_told, &Obstacle::text);
+         }
+         return is_found;
      }},
 };
 
 // ---- Elections ----
 
-inline bool WinsNow(const Claim& c, NodeId id, bool ignores_faults = false) {
-    const auto cannot_write = [&](NodeId one) {
-        const Server& server = c.cluster().server(one);
-        const bool crashes =
-            server.armed_crash_stage() && server.armed_crash_stage() != Stage::kApply;
-        return !ignores_faults && (crashes || server.disk().condition() != DiskFault::kOk);
-    };
-    Ids peers = Neighbors(c.cluster(), id);
-    std::erase_if(peers, cannot_write);
-    return Runs(c.cluster(), id) && !cannot_write(id) &&
-           HoldElection(c.cluster(), id, peers, true).won;
+inline bool WinsNow(const Claim& c, NodeId id) {
+    return Runs(c.cluster(), id) &&
+           HoldElection(c.cluster(), id, Neighbors(c.cluster(), id), true).won;
 }
 
-inline bool GetsVotes(const Claim& c, bool wins) {
-    const ElectionResult result = HoldElection(c.cluster(), c.a(), c.everyone(), true);
-    return result.started && result.won == wins && result.votes == c.Set("voters") &&
-           c.QuotesMajorityOf(c.a());
+// Whether each of `ids` is the leader, or gets heartbeats from it that nothing disturbs. Otherwise
+// their leader stickiness expires.
+inline bool KeepsFollowers(const Claim& c, const Ids& ids) {
+    const auto leader = RunningLeader(c.cluster());
+    return leader && c.cluster().network().hold_filters().empty() &&
+           !c.cluster().server(*leader).timer_held() && std::ranges::all_of(ids, [&](NodeId id) {
+               return c.NodeOf(id).leader() == leader &&
+                      !HasShortTimeout(c.cluster().simulation(), id) &&
+                      c.NodeOf(id).options().bugs.empty() && LinkDelivers(c.cluster(), *leader, id);
+           });
+}
+
+// The voters of a shortfall are too few, and are those against which no obstacle is listed.
+inline bool FallsShort(const Claim& c) {
+    const Ids voters = c.Set("voters");
+    for (const Obstacle& obstacle : c.precondition->obstacles) {
+        const NodeId blocked = obstacle.server == c.a() ? obstacle.other_server : obstacle.server;
+        if (obstacle.kind <= Obstacle::Kind::kRefuses && Contains(voters, blocked)) return false;
+    }
+    return c.QuotesMajorityOf(c.a()) && !IsQuorum(c.A().configuration(), voters);
 }
 
 // Asks a copy of `voter` for its vote: in the candidate's own election if the question is about
@@ -384,7 +422,8 @@ bool Denies(const Claim& c) {
 }
 
 inline bool WouldVote(const Claim& c) {
-    return c.a() != c.b() && AskForVote(c, c.a(), c.b()).verdict == VoteVerdict::kGranted;
+    return c.a() != c.b() && Runs(c.cluster(), c.a()) &&
+           AskForVote(c, c.a(), c.b()).verdict == VoteVerdict::kGranted;
 }
 
 inline bool HasStartedIfMet(const Claim& c) {
@@ -451,36 +490,33 @@ inline bool LeadsTerm(const Claim& c) {
 }
 
 inline constexpr ClaimKind kElectionClaims[] = {
-    {"{a} can win an election with its log: it can get votes from {voters}, and needs {majority}.",
-     [](const Claim& c) { return GetsVotes(c, true) && WinsNow(c, c.a()); }},
-    {"{a} cannot win an election with its log: it can get votes only from {voters}, and needs "
-     "{majority}.",
-     [](const Claim& c) { return GetsVotes(c, false); }},
-    {"{a} could win an election with its log, with votes from {voters}. But it needs {majority}, "
-     "and stopped servers or cut links leave too few.",
-     [](const Claim& c) { return GetsVotes(c, true) && !WinsNow(c, c.a(), true); }},
-    {"{a} is down, but its log would let it win an election.",
-     [](const Claim& c) { return !c.ServerA().up(); }},
-    {"{a} is paused, but its log would let it win an election.",
-     [](const Claim& c) { return c.ServerA().paused(); }},
-    {"{a} could win an election with its log, but a disk fault or a scheduled crash blocks a "
-     "vote that it needs.",
-     [](const Claim& c) { return WinsNow(c, c.a(), true) && !WinsNow(c, c.a()); }},
-    {"No server can win a new election now: disk faults or scheduled crashes block the votes.",
+    {"{a} can count only on the votes of {voters}, and needs {majority}.",
      [](const Claim& c) {
-         return Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id); }).empty() &&
-                !Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id, true); }).empty();
+         return FallsShort(c) &&
+                std::ranges::includes(Neighbors(c.cluster(), c.a()), c.Set("voters"));
      }},
-    {"{a} cannot start an election: by its own log, it is not a voter.",
-     [](const Claim& c) { return !HoldElection(c.cluster(), c.a(), c.everyone(), true).started; }},
-    {"No server can win a new election now: none can reach a majority that accepts its log.",
+    {"The leader {a} can count only on {voters}, and needs {majority}.",
+     [](const Claim& c) { return c.A().leading() != nullptr && FallsShort(c); }},
+    {"A candidate must reach a majority that accepts its log.",
+     [](const Claim& c) { return !c.met(); }},
+    {"No server can reach a majority.",
+     [](const Claim& c) {
+         return std::ranges::none_of(c.everyone(), [&](NodeId id) {
+             return IsQuorum(c.NodeOf(id).configuration(), Neighbors(c.cluster(), id));
+         });
+     }},
+    {"No server can reach a majority that accepts its log.",
      [](const Claim& c) {
          return Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id); }).empty();
      }},
-    {"These servers can reach a majority that accepts their logs, and so can win an election: "
-     "{servers}.",
+    {"A candidate must reach a majority that accepts its log; these can: {servers}.",
      [](const Claim& c) {
          return Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id); }) == c.Set("servers");
+     }},
+    {"{a} has not heard from a majority for {time}.",
+     [](const Claim& c) {
+         const Micros now = c.cluster().now();
+         return c.IsTime("time", now - c.ServerA().HeardMajorityAt(now));
      }},
     {"{a} must start an election.", HasStartedIfMet},
     {"For a server such as {a} to win, it must start an election.", HasStartedIfMet},
@@ -499,7 +535,9 @@ inline constexpr ClaimKind kElectionClaims[] = {
          const NodeId id = c.obstacle->server;
          const VoteReplies* const votes = c.NodeOf(id).candidate_votes();
          return c.Number("n") == (votes == nullptr ? 0 : votes->granted_by.size()) &&
-                HoldElection(c.cluster(), id, c.Set("willing"), false).won &&
+                HoldElection(c.cluster(), id, c.Set("willing"),
+                             !KeepsFollowers(c, c.Set("willing")))
+                    .won &&
                 std::ranges::includes(Neighbors(c.cluster(), id), c.Set("willing"));
      }},
     {"At least {n} elections or pre-votes in a row have produced no leader so far; the election "
@@ -527,7 +565,6 @@ inline constexpr ClaimKind kElectionClaims[] = {
                 (Runs(c.cluster(), c.a()) && LinkDelivers(c.cluster(), c.goal.candidate, c.a()));
      }},
     {"{a} must grant its vote.", [](const Claim& c) { return !c.met(); }},
-    {"{a}'s currentTerm, votedFor and log would let it vote for {b}.", WouldVote},
     {"{a} would vote for {b}, which first needs a majority of pre-votes.",
      [](const Claim& c) { return WouldVote(c) && c.B().options().prevote != PreVote::kOff; }},
     {"{a} would vote for {b} if the RequestVote arrived now.", WouldVote},
@@ -671,29 +708,6 @@ inline bool IsNeverCommitted(const Claim& c) {
 }
 
 inline constexpr ClaimKind kEntryClaims[] = {
-    {"No server has committed index {index}. {a}'s entry there, from term {term}, is in the logs "
-     "of {servers}.",
-     [](const Claim& c) {
-         const EntryId entry{c.Number("term"), c.index()};
-         return HighestCommitIndex(c) < c.index() && c.A().log().Matches(entry) &&
-                c.Set("servers") == Where(c.cluster(), [&](NodeId id) {
-                    return c.NodeOf(id).log().Matches(entry);
-                });
-     }},
-    {"No server has committed index {index}, and {a} has no entry there.",
-     [](const Claim& c) {
-         return HighestCommitIndex(c) < c.index() && c.A().log().last_index() < c.index();
-     }},
-    {"Index {index} is committed, but {a}'s commitIndex is only {n}.",
-     [](const Claim& c) {
-         return HighestCommitIndex(c) >= c.index() && c.A().commit_index() == c.Number("n") &&
-                c.Number("n") < c.index();
-     }},
-    {"{a} has committed index {index}, but has not applied it yet.",
-     [](const Claim& c) {
-         return c.A().commit_index() >= c.index() &&
-                c.ServerA().state_machine().last_applied() < c.index();
-     }},
     {"{a} must apply its committed entries.", IsRule},
     {"Its lastApplied is {n}, not yet {index}.",
      [](const Claim& c) {
@@ -709,6 +723,12 @@ inline constexpr ClaimKind kEntryClaims[] = {
          const Configuration& members = c.A().ConfigurationAsOf(last);
          return last == c.Number("n") && PrintSet(members.outgoing_voters) == c.values.at("old") &&
                 PrintSet(members.voters) == c.values.at("new");
+     }},
+    {"No log has an entry at index {index}.",
+     [](const Claim& c) {
+         return Where(c.cluster(),
+                      [&](NodeId id) { return c.NodeOf(id).log().last_index() >= c.index(); })
+             .empty();
      }},
     {"{a}'s log ends at index {n}.",
      [](const Claim& c) { return c.A().log().last_index() == c.Number("n"); }},
@@ -859,6 +879,15 @@ inline bool IsTurnedDown(const Claim& c) {
 }
 
 inline constexpr ClaimKind kOtherClaims[] = {
+    {"The leader must have the request's entry.", IsRule},
+    {"{a} accepted the request in term {term}, but has been deposed, and the new leader {b} does "
+     "not have its entry.",
+     [](const Claim& c) {
+         const EntryId entry{c.Number("term"), c.obstacle->index};
+         return std::ranges::count(c.run.past.wins, std::pair(entry.term, c.a())) > 0 &&
+                c.B().leading() != nullptr && c.B().current_term() > entry.term &&
+                !c.B().log().Matches(entry);
+     }},
     {"The request must reach a server that accepts it.", [](const Claim& c) { return !c.met(); }},
     {"{a} is not the leader, and would reject the request now.",
      [](const Claim& c) { return c.A().leading() == nullptr && IsTurnedDown(c); }},
@@ -895,7 +924,8 @@ inline constexpr ClaimKind kOtherClaims[] = {
      [](const Claim& c) {
          return c.IsNecessary([&](const Cluster& later) {
              return std::ranges::none_of(later.requests(), [&](const Request& one) {
-                 return one.waiting() && one.Name().english() == c["command"];
+                 return one.client == c.goal.client && one.waiting() &&
+                        one.Name().english() == c["command"];
              });
          });
      }},
@@ -908,10 +938,13 @@ inline constexpr ClaimKind kOtherClaims[] = {
                 c.IsTime("time", c.cluster().now() - c.request()->created_at);
      }},
     {"A leader must accept a membership change that adds {a}.",
+     [](const Claim& c) { return !c.met(); }},
+    {"{b} has no pending change that makes {a} a voter.",
      [](const Claim& c) {
-         return !c.met() || SomeLeader(c, [](const Node& leader) {
-             return leader.leading()->pending_change || leader.configuration_pending();
-         });
+         const auto* const leading = c.B().leading();
+         return !c.B().configuration().IsVoter(c.a()) &&
+                !(leading != nullptr && leading->pending_change &&
+                  leading->pending_change->target_configuration().IsVoter(c.a()));
      }},
     {"{a} starts no membership change until it has committed an entry from its own term.",
      [](const Claim& c) {

@@ -41,7 +41,7 @@ bool NamesFaultsOfSubject(const Cluster& cluster, const Goal& goal, const std::s
         return answer.find(part) != std::string::npos;
     };
     if (goal.server == NodeId{} || goal.kind == Goal::Kind::kMember || cluster.imported_trace() ||
-        says("Only time must pass."))
+        says("it will take another"))
         return true;
     const Server& server = cluster.server(goal.server);
     const std::string name = PrintServer(goal.server);
@@ -51,6 +51,11 @@ bool NamesFaultsOfSubject(const Cluster& cluster, const Goal& goal, const std::s
         return false;
     return server.armed_crash_stage().value_or(Stage::kPersist) == Stage::kPersist ||
            says(name + " will crash");
+}
+
+bool HasShortfall(const WhyNotResult& result, const Precondition& precondition) {
+    return !precondition.shortfall.empty() &&
+           result.answer.english().starts_with(precondition.shortfall.english());
 }
 
 // Asks questions, and checks every sentence of the answers.
@@ -73,13 +78,26 @@ struct Examiner {
         return "NO CHECK FOR: " + sentence + "\n";
     }
 
-    // The same for an answer, which may end with a sentence for each candidate that is behind.
-    std::string CheckAnswer(const Claim& claim, const std::string& answer) {
-        const std::size_t verb = answer.rfind(" cannot win an election with its log");
-        const std::size_t end = verb == answer.npos ? verb : answer.rfind(". ", verb);
-        if (end == answer.npos) return Check(claim, LocalizedText(answer));
-        return CheckAnswer(claim, answer.substr(0, end + 1)) +
-               Check(claim, LocalizedText(answer.substr(end + 2)));
+    // Returns how the short answer disagrees with its details, or with what the run does next.
+    std::string CheckAnswer(const Claim& claim, const WhyNotResult& result) {
+        const bool promises_goal =
+            result.answer.english().find("it will take") != std::string::npos;
+        const bool needs_election =
+            result.answer.english().find("an election,") != std::string::npos;
+        bool is_in_details = false;
+        for (const Precondition& precondition : result.preconditions) {
+            is_in_details |= HasShortfall(result, precondition);
+            for (const Obstacle& obstacle : precondition.obstacles) {
+                is_in_details |= result.answer.english().starts_with(obstacle.text.english());
+                // Only an election gets around a fault that the details call an obstacle.
+                if (promises_goal && !needs_election && obstacle.kind <= Obstacle::Kind::kHeld)
+                    return "THE ANSWER CONTRADICTS: " + obstacle.text.english() + "\n";
+            }
+        }
+        std::string errors = is_in_details ? "" : Check(claim, result.answer);
+        if (!promises_goal && !claim.cluster().imported_trace() && claim.Reached(Waited(claim)))
+            errors += "THE OBSTACLE DOES NOT LAST\n";
+        return errors;
     }
 
     // Returns the answer as it is printed.
@@ -90,19 +108,15 @@ struct Examiner {
         answer_count += 1;
         const Claim claim{run, goal};
         std::string errors;
-        bool has_obstacle = false;
-        bool answer_is_checked = result.answer.empty();
         for (const Precondition& precondition : result.preconditions) {
             errors += Check({run, goal, &precondition}, precondition.text);
-            for (const Obstacle& obstacle : precondition.obstacles) {
+            for (const Obstacle& obstacle : precondition.obstacles)
                 errors += Check({run, goal, &precondition, &obstacle}, obstacle.text);
-                has_obstacle = true;
-                answer_is_checked |= result.answer.english().starts_with(obstacle.text.english());
-            }
+            if (HasShortfall(result, precondition))
+                errors += Check({run, goal, &precondition}, precondition.shortfall);
         }
-        if (!answer_is_checked) errors += CheckAnswer(claim, result.answer.english());
+        if (!result.goal_reached) errors += CheckAnswer(claim, result);
         if (result.goal_reached != claim.Reached(run.Copy())) errors += "FALSE: whether it holds\n";
-        if (result.goal_reached == has_obstacle) errors += "NO OBSTACLE\n";
         std::string text = FormatWhyNotResult(result, Language::kEnglish);
         if (!result.goal_reached && !NamesFaultsOfSubject(run.cluster(), goal, text))
             errors += "A FAULT IS NOT NAMED\n";
@@ -275,8 +289,7 @@ TEST_CASE("why not: a changed rule of elections is blamed only where it blocks")
     const std::array<std::string, 4> cases[] = {
         {"cluster 3; break candidate-waits; timeout S1", "S1 leader", "[x] S1 must start",
          "changed rule"},
-        {"cluster 3; break candidate-waits; timeout S1", "leader", "can win an election: {S1",
-         "Bug"},
+        {"cluster 3; break candidate-waits; timeout S1", "leader", "these can: {S1", "Bug"},
         {"cluster 3; break candidate-waits; timeout S1; timeout S2; timeout S3; run 1s",
          "S1 leader", "already voted for S2", "[ ] S1 must start"},
         {"cluster 3; break candidate-waits; isolate S1; timeout S1; run 50ms; heal", "S1 leader",
@@ -290,14 +303,15 @@ TEST_CASE("why not: a changed rule of elections is blamed only where it blocks")
         {"cluster 3; break candidate-waits; break no-self-vote; timeout S1; pause S3; run 50ms",
          "S1 leader", "changed rule", "S2 is paused"},
         {"cluster 3; break commit-unanimously; timeout S1; run 100ms; pause S3; put x 1; run 50ms",
-         "S1 commit 1", "Bug commit-unanimously", "S2 is paused"},
+         "S1 commit 1", "needs 3 of {S1 S2 S3}. The changed rule", "S2 is paused"},
         {"cluster 3; break candidate-waits; isolate S1; timeout S1; run 50ms; heal; pause S1",
          "S1 leader", "waits for its votes forever", "can win"},
         {"cluster 3; break no-self-vote; crash S1; run 3s", "leader",
-         "S1 is down. (1 of 2 reasons)", "Bug"},
+         "can count only on the votes of {S3}", "Bug"},
         {"cluster 3; break strictly-longer-log", "S1 leader", "require a strictly longer log",
          "up-to-date"},
-        {"cluster 3; break strictly-longer-log", "S1 leader", "only from {S1}", "S1 would deny"},
+        {"cluster 3; break strictly-longer-log", "S1 leader", "the votes of {S1},",
+         "S1 would deny"},
         {"cluster 3; break longer-log-wins; given S1 term 2 log [2]; given S2 term 2 log [1 1]",
          "S2 vote S1", "index 1). The changed rule", "up-to-date"},
         {"cluster 3; break last-term-and-length; given S1 term 2 log [2]; given S2 term 2 log [1 "
@@ -351,7 +365,7 @@ TEST_CASE("why not: every statement about a random state is true") {
     if (count >= 100) CHECK(2 * examiner.count_by_pattern.size() > examiner.kinds.size());
 }
 
-TEST_CASE("why not: the answer says first whether a server can win, and with whose votes") {
+TEST_CASE("why not: the answer says whether a server can win, and with whose votes") {
     const std::string figure_7 =
         "cluster 7 extended; given S1 term 7 log [1 1 1 4 4 5 5 6 6 6]; "
         "given S2 term 6 log [1 1 1 4 4 5 5 6 6]; given S3 term 4 log [1 1 1 4]; "
@@ -359,20 +373,59 @@ TEST_CASE("why not: the answer says first whether a server can win, and with who
         "given S5 term 7 log [1 1 1 4 4 5 5 6 6 6 7 7]; given S6 term 4 log [1 1 1 4 4 4 4]; "
         "given S7 term 3 log [1 1 1 2 2 2 3 3 3 3 3]";
     CheckExamples({
-        {figure_7,
-         "S7 leader",
-         {"?\nS7 cannot win an election with its log: it can get votes only from {S7}, and needs "
-          "4"}},
-        {figure_7,
-         "S2 leader",
-         {"?\nS2 can win an election with its log: it can get votes from {S2 S3 S6 S7},"}},
-        {figure_7, "leader", {"can win an election: {S1 S2 S4 S5}."}, {"likely"}},
+        {figure_7, "S7 leader", {"?\nS7 can count only on the votes of {S7}, and needs 4"}},
+        {figure_7, "S2 leader", {"the servers {S2 S3 S6 S7} could elect it"}},
+        {figure_7, "leader", {"these can: {S1 S2 S4 S5}."}},
         {"crash S3; put x 1; run 100ms; restart S3; crash S1; timeout S3",
          "leader",
-         {". S3 cannot win an election with its log"}},
+         {"these can: {S2}."}},
         {figure_7, "S4 vote S1", {"?\nS4 would deny its vote: its log ends at (term 6, index 11)"}},
-        {figure_7, "S4 commit 10", {"from term 6, is in the logs of {S1 S4 S5}."}},
-        {"crash S1; crash S2", "S3 leader", {"?\nS3 could win an election with its log"}},
+        {"crash S1; crash S2", "S3 leader", {"?\nS3 can count only on the votes of {S3},"}},
+    });
+}
+
+TEST_CASE("why not: a server that has the role of leader need not be able to lead") {
+    const char* const kAlone = "?\nThe leader S1 can count only on {S1}, and needs 2";
+    for (const char* const goal : {"leader", "S1 leader", "stable"}) {
+        CheckExamples({
+            {"partition {S1} {S2} {S3}; run 5s", goal, {kAlone}},
+            {"run 5s; crash S2; pause S3", goal, {kAlone}},
+            {"cut S2 -> S1; cut S3 -> S1; run 5s", goal, {kAlone}},
+            {"hold AppendEntriesReply; run 5s", goal, {"?\nMessages between S1 and S2 are held."}},
+            {"set loss 100%; run 5s", goal, {"?\nThe link S1 – S2 loses 100%"}},
+        });
+    }
+}
+
+TEST_CASE("why not: a stopped server is no possible voter") {
+    CheckExamples({
+        {"crash S3", "S2 leader", {"?\nS2 follows S1"}, {"from {S1 S2 S3}"}},
+        {"crash S3; crash S1", "S2 leader", {"votes of {S2},"}},
+        {"crash S1; timeout S2; crash S3", "S3 vote S2", {"?\nS3 is down"}, {"would"}},
+    });
+}
+
+TEST_CASE("why not: the short answer is the obstacle that lasts") {
+    CheckExamples({
+        {"cluster 3; timeout S1; run 50ms; isolate S1; put x 1 to S1; run 600ms; heal; run 200ms",
+         "answered C1",
+         {"?\nS1 accepted the request in term 1, but has been deposed"},
+         {"log ends"}},
+        {"run 100ms; isolate S3; put x 1 no-session; run 100ms",
+         "S3 commit 2",
+         {"?\nThe link S1 – S3 is cut"}},
+        {"run 100ms", "S4 member", {"?\nS1 has no pending change that makes S4 a voter."}},
+        {"crash S1", "S2 commit 9", {"?\nNo log has an entry at index 9."}},
+        {"run 100ms; pause S1; run 1s; crash S3", "leader", {}, {"To act as leader"}},
+        {"set checkquorum on; run 100ms; crash S1", "leader", {"could elect it"}, {"would deny"}},
+        {"cluster 3 spare 1; timeout S1; run 50ms; add S4", "S4 member", {"it will take another"}},
+        {"timer S2 160ms; timer S3 290ms; crash S1",
+         "S3 leader",
+         {"become the obstacle: S3 follows S2"}},
+        {"isolate S1; run 5s; crash S2; crash S3", "stable", {"?\nNo server can reach a majority"}},
+        {"cluster 4; timeout S1; run 50ms; crash S3; crash S4", "leader", {"such as S2"}},
+        {"run 100ms", "S3 vote S2", {"?\nS2 follows S1"}},
+        {"crash S1", "leader", {"?\nIf no action intervenes, it will take an election"}},
     });
 }
 
@@ -388,12 +441,13 @@ TEST_CASE("why not: a held timer is not said to expire") {
 TEST_CASE("why not: what cannot prevent the goal is not blamed") {
     CheckExamples({
         {"break ignore-heartbeats on S3; crash S3; crash S1", "leader", {}, {"Bug"}},
-        {"break ignore-heartbeats on S3", "stable", {"Bug ignore-heartbeats is injected into S3."}},
+        {"break ignore-heartbeats on S3", "S1 commit 99", {}, {"Bug"}},
+        {"break ignore-heartbeats", "stable", {"?\nBug ignore-heartbeats is injected into all"}},
         {"crash S3", "S3 leader", {"S3 is down"}, {"could elect it"}},
         {"clock S3 4; crash S3", "stable", {}, {"clock"}},
         {"put x 1 no-session; run until S1 commit 2; heartbeat S1; crash S1",
          "S2 commit 2",
-         {"Only time must pass.", "It will happen in "},
+         {"it will take another "},
          {"must be a leader"}},
         {"pause S1", "S1 leader", {"S1 is paused"}, {"must start an election"}},
         {"cluster 3 extended; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
@@ -443,12 +497,10 @@ TEST_CASE("why not: a slow or failing disk is named") {
         {"crash S2; disk S3 full; put x 1; run 1s",
          "answered C1",
          {"S3's disk is full", "S2 is down"}},
-        {"cluster 3 extended; disk S1 hung; disk S2 hung; run 3s",
-         "leader",
-         {"disk faults or scheduled crashes block"}},
-        {"crash S2", "S2 leader", {"S2 is down, but its log"}, {"leave too few"}},
-        {"pause S2", "S2 leader", {"S2 is paused, but its log"}, {"leave too few"}},
-        {"disk S2 full", "S2 leader", {"blocks a vote that it needs"}},
+        {"cluster 3 extended; disk S1 hung; disk S2 hung; run 3s", "leader", {"S2's disk is hung"}},
+        {"crash S2", "S2 leader", {"?\nS2 is down"}},
+        {"pause S2", "S2 leader", {"?\nS2 is paused"}},
+        {"disk S2 full", "S2 leader", {"?\nS2's disk is full"}},
         {"break continue-after-failed-write; disk S1 full; put x 1 to S1 no-session; run 1s",
          "answered C1",
          {"S1's disk is full"}},
@@ -468,7 +520,7 @@ TEST_CASE("why not: every fault of a server that the goal needs is named") {
         std::string script;  // Follows the fault, and lets no time pass.
         const char* goal;
     };
-    const Need needs[] = {{"S1", "heal", "stable"},
+    const Need needs[] = {{"S1", "put x 1", "stable"},
                           {"S1", "heal", "S1 commit 2"},
                           {"S1", "heal", "S2 applied 2"},
                           {"S1", "put x 1 to S1", "answered C1"},
@@ -689,7 +741,8 @@ TEST_CASE("why not: a read or a change lacks no entry if it will cause a no-op")
     for (const char* const goal : {"answered C1", "S4 member"})
         CHECK(AnswerText(cluster, GoalOf(goal)).find(lack) == std::string::npos);
     DoAll(cluster, "break noop-as-heartbeat");
-    CHECK(AnswerText(cluster, GoalOf("answered C1")).find(lack) != std::string::npos);
+    CHECK(AnswerText(cluster, GoalOf("answered C1")).find(lack + " The changed rule") !=
+          std::string::npos);
 }
 
 TEST_CASE("why not: goals round-trip and complete, and invalid ones are rejected") {
