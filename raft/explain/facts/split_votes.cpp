@@ -13,7 +13,9 @@ namespace raft::explain {
 std::vector<SplitVote> SplitVoteDetector::Add(const Event& event) {
     const auto* const node_event = std::get_if<NodeEvent>(&event.body);
     const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body);
+    const auto* const transit = std::get_if<MessageEvent>(&event.body);
     const bool is_relevant = (node_event != nullptr && AddNodeEvent(event, *node_event)) ||
+                             (transit != nullptr && AddMessageEvent(*transit)) ||
                              (lifecycle != nullptr && AddLifecycleEvent(*event.server, *lifecycle));
     if (!is_relevant) return {};
     constexpr std::size_t kElectionsMax = 32;
@@ -71,6 +73,21 @@ bool SplitVoteDetector::AddNodeEvent(const Event& event, const NodeEvent& body) 
     return true;
 }
 
+bool SplitVoteDetector::AddMessageEvent(const MessageEvent& body) {
+    using enum MessageFate;
+    const Message& message = body.message;
+    const auto* const request = std::get_if<RequestVote>(&message.body);
+    if (request == nullptr || request->is_pre_vote) return false;
+    const auto election = elections_.find(message.term);
+    if (election == elections_.end() || !election->second.candidates.contains(message.from))
+        return false;
+    int& count = election->second.candidates[message.from].request_count_by_voter[message.to];
+    if (body.fate == kSent || body.fate == kInjected || body.fate == kDuplicated) count += 1;
+    if (body.fate != kLost && body.fate != kDropped) return false;
+    count -= 1;
+    return true;
+}
+
 bool SplitVoteDetector::AddLifecycleEvent(NodeId server, const LifecycleEvent& body) {
     if (body.change == LifecycleChange::kRestarted) crashed_servers_.erase(server);
     if (body.change != LifecycleChange::kCrashed) return false;
@@ -111,8 +128,13 @@ bool SplitVoteDetector::IsSplit(Term term, const Election& election) const {
             const auto vote = election.candidate_by_voter.find(voter);
             return vote != election.candidate_by_voter.end() && vote->second == entry.first;
         };
+        const auto may_get_request = [&](NodeId voter) {
+            const auto count = candidate.request_count_by_voter.find(voter);
+            return count == candidate.request_count_by_voter.end() || count->second > 0;
+        };
         const auto may_vote_for_it = [&](NodeId voter) {
-            return has_voted_for_it(voter) || (candidate.is_campaigning && can_still_vote(voter));
+            return has_voted_for_it(voter) ||
+                   (candidate.is_campaigning && can_still_vote(voter) && may_get_request(voter));
         };
         const auto would_have_voted_for_it = [&](NodeId voter) {
             return has_voted_for_it(voter) || candidate.preempted_voters.contains(voter);

@@ -11,9 +11,9 @@
 
 namespace raft::explain {
 
-// An election that no candidate can still win with the running servers, although one would have had
-// a majority if voters had not already voted for another. An election that fails only for lack of
-// reachable or willing voters is not a split vote.
+// An election that no candidate can still win with the running servers that its RequestVotes reach,
+// although one would have had a majority if voters had not already voted for another. An election
+// that fails only for lack of reachable or willing voters is not a split vote.
 struct SplitVote {
     Term term = 0;
     std::vector<NodeId> candidates{};  // Sorted; at least two.
@@ -31,6 +31,9 @@ class SplitVoteDetector {
         Configuration configuration{};
         std::set<NodeId> preempted_voters{};  // Refused it only because they had already voted.
         bool is_campaigning = true;           // It is still a candidate of this term.
+        // The copies of its RequestVote that have not been lost, for each voter that it has asked.
+        // A candidate does not ask again within a term.
+        std::map<NodeId, int> request_count_by_voter{};
     };
     struct Election {
         std::map<NodeId, Contender> candidates{};
@@ -41,6 +44,7 @@ class SplitVoteDetector {
 
     // Return whether the event can change the outcome of an election.
     bool AddNodeEvent(const Event& event, const NodeEvent& body);
+    bool AddMessageEvent(const MessageEvent& body);
     bool AddLifecycleEvent(NodeId server, const LifecycleEvent& body);
 
     void EndCandidacy(NodeId server);

@@ -49,6 +49,7 @@ class Observer {
         states_.resize(cluster.servers().size());
         NoteCommits(cluster);
         NoteRefusals(cluster);
+        NoteRequests(cluster);
         for (const Server& server : cluster.servers()) {
             NoteVote(server);
             FindSecondLeader(cluster, server, found);
@@ -82,6 +83,8 @@ class Observer {
         std::map<NodeId, NodeId> votes{};
         std::map<NodeId, Configuration> candidates{};
         std::map<NodeId, ServerSet> refusals{};
+        std::map<NodeId, ServerSet> reached{};  // The voters that got a candidate's request.
+        std::map<NodeId, ServerSet> missed{};   // Those for which a copy of it was lost.
         bool is_over = false;
     };
 
@@ -121,6 +124,29 @@ class Observer {
         }
     }
 
+    void NoteRequests(const Cluster& cluster) {
+        for (const MessageEvent& event : All<MessageEvent>(cluster)) {
+            const Message& message = event.message;
+            if (TypeOf(message) != MessageType::kRequestVote) continue;
+            if (event.fate == MessageFate::kDelivered)
+                terms_[message.term].reached[message.from].insert(message.to);
+            if (event.fate == MessageFate::kLost)
+                terms_[message.term].missed[message.from].insert(message.to);
+        }
+    }
+
+    // Whether every copy of the request of `candidate` to `voter` has been lost.
+    bool IsRequestLost(const Cluster& cluster, Term term, NodeId candidate, NodeId voter) {
+        const auto is_copy = [&](const InFlightMessage* one) {
+            const Message& message = one->message;
+            return TypeOf(message) == MessageType::kRequestVote && message.term == term &&
+                   message.from == candidate && message.to == voter;
+        };
+        return terms_[term].missed[candidate].contains(voter) &&
+               !terms_[term].reached[candidate].contains(voter) &&
+               std::ranges::none_of(cluster.network().InFlight(), is_copy);
+    }
+
     void NoteVote(const Server& server) {
         const Node& node = server.node();
         if (!server.up()) {
@@ -154,7 +180,8 @@ class Observer {
                 for (const Server& voter : cluster.servers()) {
                     const auto vote = term.votes.find(voter.id());
                     if (vote == term.votes.end()) {
-                        if (still_runs && voter.up() && voter.node().current_term() <= number)
+                        if (still_runs && voter.up() && voter.node().current_term() <= number &&
+                            !IsRequestLost(cluster, number, id, voter.id()))
                             possible.insert(voter.id());
                     } else if (vote->second == id) {
                         possible.insert(voter.id());

@@ -69,8 +69,10 @@ TEST_CASE("transcript: a split vote is told before the next election") {
           "S2 started an election for term 2.\n");
     // The fifth vote decides the election, or still can.
     CHECK_FALSE(Tells(kTwoCandidates + "run 100ms", "split"));
-    CHECK_FALSE(Tells("isolate S5; " + kTwoCandidates + "run 100ms", "split"));
-    CHECK(Tells("isolate S5; " + kTwoCandidates + "run 100ms; timeout S2; run 100ms", "split"));
+    CHECK_FALSE(Tells("pause S5; " + kTwoCandidates + "run 100ms", "split"));
+    CHECK(Tells("pause S5; " + kTwoCandidates + "run 100ms; timeout S1; timeout S3", "split"));
+    // A lost RequestVote is not sent again.
+    CHECK(Tells("isolate S5; " + kTwoCandidates + "run 100ms", "split"));
     // A server that is cut off may be many terms ahead.
     std::string far_ahead = "isolate S5; ";
     for (int term = 1; term <= 50; ++term) far_ahead += "timeout S5; ";
