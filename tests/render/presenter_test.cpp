@@ -107,7 +107,7 @@ TEST_CASE("caption: no tab moves it or the cluster") {
 
 TEST_CASE("caption: an idle round has the situation, and counts its heartbeat") {
     HeadlessScreen screen;
-    CHECK(StepAfter(screen, "timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
+    CHECK(StepAfter(screen, "timeout S1\nrun 100ms") == "S1 is the leader of term 1.");
     screen.Draw([](const View& view) { CHECK(ElapsedText(view).ends_with("1 heartbeat")); });
 }
 

@@ -63,6 +63,9 @@ void EventPlayer::PlanUpToJump(session::Document& document) {
     while (NextMoveDue(document) && !jumps_next()) {
         const bool is_wait = history.cluster().network().empty() &&
                              history.cluster().simulation().clients.in_transit_count() == 0;
+        // One round can have several heartbeats, whose flights must not pass like the waits.
+        if (is_wait && history.now() > spans_.back().end_time)
+            AddSpan(document, EffectToShow(document));
         Move(document);
         if (round.HasJumped(history)) return;
         if (is_wait && history.now() > spans_.back().end_time) AddSpan(document, Effect::kNone);

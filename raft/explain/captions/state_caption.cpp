@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "raft/explain/events/translator.h"
+#include "raft/explain/facts/fact.h"
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
@@ -61,13 +62,7 @@ MsgId DelayedCommitSentence(StallCause cause) {
 MsgId NoopSentence(LogReason reason, const Node& leader) {
     if (reason == LogReason::kNoopForChange && leader.configuration_pending())
         return _("{leader} appended a no-op, to make sure that its configuration is committed.");
-    if (reason == LogReason::kNoopForRead)
-        return _("{leader} appended a no-op, because a read needs a committed entry of its term.");
-    if (reason == LogReason::kNoopForLeases)
-        return _("{leader} appended a no-op, because leases need a committed entry of its term.");
-    return _(
-        "{leader} appended a no-op, because a membership change needs a committed entry of its "
-        "term.");
+    return NoopOnDemandSentence(reason);
 }
 
 // Names an entry that a follower has beyond the end of the leader's log; empty if there is none. No

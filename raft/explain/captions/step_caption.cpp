@@ -163,6 +163,21 @@ void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& clus
 
 // ---- Merging ----
 
+bool IsMessage(const Fact& fact, MessageFate fate) {
+    return fact.Is<facts::Messaged>() && fact.As<facts::Messaged>()->fate == fate;
+}
+
+// REQUIRES: both are `Messaged`.
+bool AreAboutSameMessages(const Fact& fact, const Fact& other) {
+    return fact.peer == other.peer && fact.servers == other.servers &&
+           fact.As<facts::Messaged>()->type == other.As<facts::Messaged>()->type &&
+           fact.last_index == other.last_index;
+}
+
+bool AppendsNoopOnDemand(const Fact& fact) {
+    return fact.Is<facts::Appended>() && IsNoopOnDemand(fact.As<facts::Appended>()->reason);
+}
+
 // Merges `later` into `fact` if it continues the same server's activity. Returns whether it did.
 bool MergeSequel(Fact& fact, const Fact& later) {
     if (fact.body.index() != later.body.index() || fact.peer != later.peer ||
@@ -184,7 +199,8 @@ bool MergeSequel(Fact& fact, const Fact& later) {
         return true;
     }
     if (!fact.Is<facts::Appended, facts::Replicated, facts::CommitLearned, facts::Applied>() ||
-        fact.last_index + 1 != later.first_index || fact.is_unsaved != later.is_unsaved)
+        fact.last_index + 1 != later.first_index || fact.is_unsaved != later.is_unsaved ||
+        AppendsNoopOnDemand(fact) || AppendsNoopOnDemand(later))
         return false;
     if (fact.Is<facts::CommitLearned>()) fact.body = later.body;
     fact.last_index = later.last_index;
@@ -215,6 +231,17 @@ bool MergeRivalVotes(Fact& fact, const Fact& later) {
     return true;
 }
 
+// Requests that were all lost are told as lost. Otherwise their sending names every addressee,
+// whether or not its link is cut, because the sender cannot tell.
+bool MergeLoss(Fact& fact, const Fact& later) {
+    if (!IsMessage(fact, MessageFate::kSent) || !IsMessage(later, MessageFate::kLost) ||
+        !AreAboutSameMessages(fact, later) || IsReply(later.As<facts::Messaged>()->type) ||
+        later.event < fact.event)
+        return false;
+    fact = later;
+    return true;
+}
+
 // Tries to `merge` each fact into an earlier one, and removes it if that succeeds.
 void MergeEach(StepFacts& step, bool (*merge)(Fact& fact, const Fact& later)) {
     StepFacts merged;
@@ -227,10 +254,6 @@ void MergeEach(StepFacts& step, bool (*merge)(Fact& fact, const Fact& later)) {
 
 // ---- Selecting ----
 
-bool IsMessage(const Fact& fact, MessageFate fate) {
-    return fact.Is<facts::Messaged>() && fact.As<facts::Messaged>()->fate == fate;
-}
-
 // Whether `fact` says that `candidate` has won an election or a pre-vote.
 bool IsWinOf(NodeId candidate, const Fact& fact) {
     const auto* const campaign = fact.As<facts::Campaigned>();
@@ -239,7 +262,15 @@ bool IsWinOf(NodeId candidate, const Fact& fact) {
             (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
 }
 
+// Whether `fact` says that `server` has committed `index`.
+bool IsCommitOf(NodeId server, Index index, const Fact& fact) {
+    return fact.Is<facts::Committed, facts::CommitLearned>() && fact.server() == server &&
+           index <= fact.last_index;
+}
+
 bool IsReportImpliedBy(const Event& event, const Fact& other) {
+    if (const auto* const held_back = NodeEventAs<CommitHeldBack>(event))
+        return IsCommitOf(*event.server, held_back->index, other);
     // The report of a vote that was not counted has a tally, which the win has made obsolete.
     if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
     // The event of sending a write adds only its receiver, which the action may already name.
@@ -255,15 +286,12 @@ bool IsImpliedBy(const Fact& fact, const Fact& other) {
     using namespace facts;
     if (const auto* const message = fact.As<Messaged>()) {
         if (other.Is<Messaged>()) {
-            // Keep one fact per message: its loss if it was lost, and otherwise the sending of a
-            // request or the arrival of a reply.
-            const bool tells_end = IsReply(message->type) || IsMessage(other, MessageFate::kLost);
-            return fact.peer == other.peer && fact.servers == other.servers &&
-                   message->type == other.As<Messaged>()->type &&
-                   fact.last_index == other.last_index &&
-                   (tells_end ? message->fate == MessageFate::kSent && other.event > fact.event
-                              : message->fate == MessageFate::kDelivered &&
-                                    IsMessage(other, MessageFate::kSent));
+            // Tell the sending of a request, and the arrival or the loss of a reply.
+            return AreAboutSameMessages(fact, other) &&
+                   (IsReply(message->type)
+                        ? message->fate == MessageFate::kSent && other.event > fact.event
+                        : message->fate == MessageFate::kDelivered &&
+                              IsMessage(other, MessageFate::kSent));
         }
         if (message->fate == MessageFate::kDelivered) return other.cause == fact.event;
         return message->fate == MessageFate::kSent && other.cause == fact.cause &&
@@ -274,6 +302,9 @@ bool IsImpliedBy(const Fact& fact, const Fact& other) {
                other.term == fact.term;
     }
     if (fact.Is<VotesArrived>()) return IsWinOf(fact.peer, other);
+    // A commit later in the step has made these obsolete.
+    if (fact.Is<HeldBack>()) return IsCommitOf(fact.server(), fact.first_index, other);
+    if (fact.Is<Stuck>()) return IsCommitOf(fact.server(), fact.entries.front().id.index, other);
     if (const auto* const report = fact.As<Reported>())
         return IsReportImpliedBy(*report->event, other);
     // The reply was not late: its higher term is what ended the candidacy.
@@ -301,7 +332,8 @@ void RemoveImplied(StepFacts& step) {
     StepFacts kept;
     for (const Fact& fact : step) {
         if (!fact.Is<facts::Messaged, facts::TermAdopted, facts::VotesArrived, facts::Acknowledged,
-                     facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported>() ||
+                     facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported,
+                     facts::HeldBack, facts::Stuck>() ||
             std::ranges::none_of(step, [&](const auto& other) { return IsImpliedBy(fact, other); }))
             kept.push_back(fact);
     }
@@ -312,7 +344,7 @@ void RemoveImplied(StepFacts& step) {
 enum class Weight : std::uint8_t {
     kTraffic,  // Heartbeats, replies and losses, which change nothing.
     kAside,
-    kSending,  // Entries or a snapshot were sent to a reachable server.
+    kSending,  // Entries were sent to a reachable server.
     kCount,
     kAnswer,
     kLearnedCommit,
@@ -320,11 +352,14 @@ enum class Weight : std::uint8_t {
     kDenial,
     kVote,
     kRejection,
+    kSendingSnapshot,
     kFollowerLog,
     kLeaderLog,
     kCandidacy,
     kLoss,
     kDecision,
+    kStepDown,
+    kOverwrite,
     kAction,
     kFailure,
 };
@@ -355,18 +390,18 @@ Weight WeightOf(const Fact& fact, const Simulation& sim) {
             return Reaches(sim, fact.peer, id) &&
                    !AreMessagesHeld(sim, fact.peer, id, Need::kAcknowledgement);
         };
-        const bool carries_log =
-            fact.last_index != 0 || message->type == MessageType::kInstallSnapshot;
-        return message->fate == MessageFate::kSent && carries_log &&
-                       std::ranges::any_of(fact.servers, is_reached)
-                   ? Weight::kSending
-                   : Weight::kTraffic;
+        if (message->fate != MessageFate::kSent || std::ranges::none_of(fact.servers, is_reached))
+            return Weight::kTraffic;
+        if (message->type == MessageType::kInstallSnapshot) return Weight::kSendingSnapshot;
+        return fact.last_index != 0 ? Weight::kSending : Weight::kTraffic;
     }
     if (const auto* const report = fact.As<Reported>()) return WeightOfReport(*report->event);
     if (fact.Is<Violated>() || fact.is_stale_read()) return Weight::kFailure;
     if (fact.is_action()) return Weight::kAction;
-    if (fact.Is<Elected, SteppedDown, Committed, VoteSplit>()) return Weight::kDecision;
-    if (fact.Is<Overwritten, ExecutedTwice>() || fact.is_anomaly()) return Weight::kLoss;
+    if (fact.Is<Overwritten>()) return Weight::kOverwrite;
+    if (fact.Is<SteppedDown>()) return Weight::kStepDown;
+    if (fact.Is<Elected, Committed, VoteSplit>()) return Weight::kDecision;
+    if (fact.Is<ExecutedTwice>() || fact.is_anomaly()) return Weight::kLoss;
     if (fact.Is<Campaigned>()) return Weight::kCandidacy;
     if (fact.Is<Appended>()) return Weight::kLeaderLog;
     if (fact.Is<Replicated, SnapshotInstalled>()) return Weight::kFollowerLog;
@@ -677,7 +712,7 @@ std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size, const FindE
     for (Fact& fact : step) CompleteFromState(fact, cluster);
     RemoveImplied(step);
     AddSplitVote(step, events, cluster, milestones);
-    for (const auto merge : {MergeSequel, MergeApply, MergeServers, MergeRivalVotes})
+    for (const auto merge : {MergeSequel, MergeApply, MergeServers, MergeRivalVotes, MergeLoss})
         MergeEach(step, merge);
     std::ranges::stable_sort(step, std::greater(), [&](const Fact& fact) {
         return WeightOf(fact, cluster.simulation());

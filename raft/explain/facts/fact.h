@@ -35,6 +35,9 @@ struct NamedEntry {
 // Returns "entry 3" or "entries 3 to 5".
 [[nodiscard]] LocalizedText EntriesByIndex(Index first, Index last);
 
+// Returns why {leader} appended a no-op. REQUIRES: `IsNoopOnDemand(reason)`.
+[[nodiscard]] MsgId NoopOnDemandSentence(LogReason reason);
+
 // A sentence names at most this many entries. For more, it gives their indexes or their number.
 constexpr std::size_t kNamedEntriesMax = 3;
 

@@ -354,6 +354,10 @@ class FactWording {
     // ---- Logs ----
 
     FactText operator()(const facts::Appended& append) const {
+        // No command accounts for such an entry, so its reason is never left out.
+        if (IsNoopOnDemand(append.reason) && fact_.first_index == fact_.last_index)
+            return {Say(NoopOnDemandSentence(append.reason),
+                        {{"leader", PrintServer(fact_.server())}})};
         if (fact_.entries.size() != 1 || fact_.first_index != fact_.last_index) {
             return {Say(append.stays_alone
                             ? _("{server} appended {entries}, but they reached no other log.")
@@ -757,15 +761,8 @@ class FactWording {
     }
 
     [[nodiscard]] MsgId WhyAppended(const facts::Appended& append) const {
-        using enum LogReason;
-        if (append.reason == kNoop)
+        if (append.reason == LogReason::kNoop)
             return _("Committing this no-op also commits the entries of earlier terms.");
-        if (append.reason == kNoopForRead)
-            return _("A read needs a committed entry of the leader's own term.");
-        if (append.reason == kNoopForLeases)
-            return _("Leases need a committed entry of the leader's own term.");
-        if (append.reason == kNoopForChange)
-            return _("A membership change needs a committed entry of the leader's own term.");
         const Configuration* const configuration = fact_.entries.front().content.configuration();
         if (configuration == nullptr)
             return _("The entry is not committed until a majority has stored it.");
@@ -907,6 +904,16 @@ LocalizedText EntriesByIndex(Index first, Index last) {
     return first == last
                ? FormatText(_("entry {index}"), {{"index", first}})
                : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
+}
+
+MsgId NoopOnDemandSentence(LogReason reason) {
+    if (reason == LogReason::kNoopForRead)
+        return _("{leader} appended a no-op, because a read needs a committed entry of its term.");
+    if (reason == LogReason::kNoopForLeases)
+        return _("{leader} appended a no-op, because leases need a committed entry of its term.");
+    return _(
+        "{leader} appended a no-op, because a membership change needs a committed entry of its "
+        "term.");
 }
 
 LocalizedText NamedEntry::Name() const {

@@ -80,6 +80,26 @@ bool MayEndNewCandidacy(const Simulation& sim, const Message& message, EventId e
     return receiver.node().role() != Role::kFollower && receiver.cause_events.timer_reset > event;
 }
 
+bool MayDeposeLeader(const Simulation& sim, const Message& message) {
+    const auto* const request = std::get_if<RequestVote>(&message.body);
+    if (!Reaches(sim, message.from, message.to) || (request != nullptr && request->is_pre_vote))
+        return false;
+    const Node& receiver = sim.servers[message.to].node();
+    return receiver.role() == Role::kLeader && message.term > receiver.current_term();
+}
+
+// Whether `message` takes a snapshot or entries to a follower that lacks them. Heartbeats keep
+// repeating the entries of a follower that is unreachable, or whose replies are lost.
+bool ExtendsLog(const Simulation& sim, const Message& message) {
+    if (!Reaches(sim, message.from, message.to)) return false;
+    const auto* const append = std::get_if<AppendEntries>(&message.body);
+    if (append == nullptr) return std::holds_alternative<InstallSnapshot>(message.body);
+    const std::size_t count = append->entries.size();
+    if (count == 0) return false;
+    const EntryId last{append->entries[count - 1].term, append->prev_log.index + count};
+    return !sim.servers[message.to].node().log().Matches(last);
+}
+
 bool IsAnythingUnderWay(const Simulation& sim) {
     using enum QueueItem::Kind;
     const QueueItem::Kind next = sim.event_queue.next().kind;
@@ -115,9 +135,23 @@ void RoundTracker::EndInput(const Simulation& sim) {
     }
     end_ = {sim.last_event, sim.position.step_count, sim.now};
     client_message_at_end_ = sim.clients.last_message_id();
-    has_ended_ = round_effect_ >= Effect::kDecision || sim.event_queue.empty() ||
-                 end_.event - round_start_.event >= kEventsMax || EndsBeforeNextItem(sim) ||
-                 (round_effect_ != Effect::kNone && !IsAnythingUnderWay(sim));
+    has_ended_ =
+        round_effect_ >= Effect::kDecision || sim.event_queue.empty() ||
+        end_.event - round_start_.event >= kEventsMax || EndsBeforeNextItem(sim) ||
+        (round_effect_ != Effect::kNone && !WaitsForChange(sim) && !IsAnythingUnderWay(sim));
+    if (has_ended_) was_last_idle_ = IsIdle(sim);
+}
+
+bool RoundTracker::IsIdle(const Simulation& sim) const {
+    return round_effect_ < Effect::kChange &&
+           std::ranges::any_of(sim.servers.all(), [&](const Server& server) {
+               return server.cause_events.heartbeat > round_start_.event;
+           });
+}
+
+bool RoundTracker::WaitsForChange(const Simulation& sim) const {
+    return was_last_idle_ && round_effect_ < Effect::kChange &&
+           sim.now - round_start_.at < sim.options.node.election_timeout_max;
 }
 
 bool RoundTracker::IsFromChange(EventId event) const {
@@ -130,15 +164,12 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
     switch (next.kind) {
         case QueueItem::Kind::kMessage: {
             const InFlightMessage& in_flight = sim.network.at(next.target);
-            if (MayEndNewCandidacy(sim, in_flight.message, round_start_.event)) return true;
-            if (in_flight.cause <= round_start_.event) return false;
-            // Entries for an unreachable follower do not count: every heartbeat repeats them.
             const Message& message = in_flight.message;
-            const auto* const append = std::get_if<AppendEntries>(&message.body);
-            const bool carries_log = (append != nullptr && !append->entries.empty()) ||
-                                     std::holds_alternative<InstallSnapshot>(message.body);
+            if (MayEndNewCandidacy(sim, message, round_start_.event)) return true;
+            if (round_effect_ == Effect::kChange && MayDeposeLeader(sim, message)) return true;
+            if (in_flight.cause <= round_start_.event) return false;
             return IsFromChange(in_flight.cause) ||
-                   (carries_log && Reaches(sim, message.from, message.to));
+                   (!in_flight.will_be_lost && ExtendsLog(sim, message));
         }
         case QueueItem::Kind::kClient:
             return next.argument > client_message_at_start_;
@@ -149,7 +180,8 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
                    disk.pending_writes().front().cause > round_start_.event;
         }
         case QueueItem::Kind::kTimer:
-            return sim.servers[NodeId{next.target}].cause_events.heartbeat > round_start_.event;
+            return !WaitsForChange(sim) &&
+                   sim.servers[NodeId{next.target}].cause_events.heartbeat > round_start_.event;
         case QueueItem::Kind::kCommand:
             return true;
         case QueueItem::Kind::kSend:

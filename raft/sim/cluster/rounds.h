@@ -12,8 +12,11 @@
 //  4. Before a leader's second heartbeat of the round.
 //  5. Before an AppendEntries reaches a server that has become a candidate in the round, so that
 //     the viewer sees every candidacy.
+//  6. Before a higher term reaches a leader, if the round has changed something.
 //
-// An action or a script's text is a round of its own.
+// An action or a script's text is a round of its own. A round is *idle* if it has a heartbeat and
+// changes nothing. So that Step does not repeat it, the next round passes over further heartbeats
+// until something changes, or for the longest election timeout.
 //
 // The tracker is part of the cluster's value and looks no further than the next queued item, so a
 // position is in the same round however it was reached. It has no effect on the run.
@@ -86,6 +89,8 @@ class RoundTracker {
         EventId last = 0;
     };
 
+    [[nodiscard]] bool IsIdle(const Simulation& sim) const;
+    [[nodiscard]] bool WaitsForChange(const Simulation& sim) const;
     [[nodiscard]] bool EndsBeforeNextItem(const Simulation& sim) const;
     [[nodiscard]] bool IsFromChange(EventId event) const;
 
@@ -93,6 +98,7 @@ class RoundTracker {
     StepBoundary input_start_;
     StepBoundary end_;
     bool has_ended_ = true;
+    bool was_last_idle_ = false;  // About the last round that has ended.
     Effect input_effect_ = Effect::kNone;
     Effect round_effect_ = Effect::kNone;
     // The events of each `kChange` input of the round, in order.

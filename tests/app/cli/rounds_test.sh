@@ -12,7 +12,7 @@ has '^3\. 14.0 ms (+7.0 ms)$'
 has '^    S1 was elected'
 has '^    Look\.$'
 has '^    S1 is the leader of term 1\.$'
-has '^--- further idle rounds like this one: 19.$'
+has '^--- further idle rounds like this one: 3.$'
 [ "$(wc -l <"$folder/out")" -lt 30 ] || fail "idle rounds were listed one by one"
 
 rounds 'timeout S1;run until leader;say "Look." zh "看。"' --lang zh
@@ -35,7 +35,7 @@ for script in 'cluster 3' $'seed 2\ncluster 3'; do
     ! grep -q '"server":"S[45]"' "$folder/out" || fail "\"$script\" has events of S4 or S5"
 done
 
-rounds 'cluster 2;run 600s;expect leader S1;expect leader S2'
+rounds 'cluster 2;run 3600s;expect leader S1;expect leader S2'
 [ $? = 1 ] || fail "an expectation beyond the list was not checked"
 has '^--- only the first 10,\?000 rounds'
 

@@ -339,7 +339,7 @@ TEST_CASE("step: each press has a new focus, and Back reverses it with or withou
         positions.push_back(workspace.run().history().position());
         focused.push_back(FocusId(workspace));
     }
-    CHECK(workspace.run().document().StepToTell().caption->heartbeat_count == 1);
+    CHECK(workspace.run().document().StepToTell().caption->heartbeat_count > 1);
     const auto back_to = [&](std::size_t first) {
         for (std::size_t i = positions.size() - 1; i-- > first;) {
             workspace.Apply(views::StepBack{});

@@ -82,6 +82,13 @@ std::string LossOf(RecordedRun run, const std::string& server) {
     return run.Steps(StepSize::kRound).back().caption.details.english();
 }
 
+// Returns the rounds of `script`, which is run on five servers.
+std::string TranscriptOf(const std::string& script, std::uint64_t seed = 1) {
+    RecordedRun run(Cluster({.spare_count = 1}, seed));
+    run.DoAll(script);
+    return TranscriptOf(run.Steps(StepSize::kRound));
+}
+
 const std::string kFollowers = "S2 S3 S4 S5";
 const std::string kS1IsFirst = "timer S1 140ms; ";
 const std::string kAtRest = kS1IsFirst + "run until leader; run 14ms; ";
@@ -97,7 +104,7 @@ TEST_CASE("rounds: an election") {
                                     {LeaderLearned{}, kFollowers},
                                     {Messaged{}, kFollowers}});
     CHECK(MainOf<Elected>(rounds[2]).change.vote_count == 3);
-    // From now on, a step is one heartbeat with its replies.
+    // The next step is one heartbeat with its replies.
     run.StepRound();
     const StepCaption idle = run.Steps(StepSize::kRound).back().caption;
     CHECK((idle.is_idle && idle.sentence.empty() && idle.heartbeat_count == 1));
@@ -206,6 +213,73 @@ TEST_CASE("rounds: the ordinary demonstrations") {
         text += "== " + path.stem().string() + "\n" + TranscriptOf(run.Steps(StepSize::kRound));
     }
     CheckGolden("text/rounds-demos.txt", text);
+}
+
+TEST_CASE("rounds: a split vote on one side of a partition is a headline") {
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        const std::string text =
+            TranscriptOf("partition {S3 S4} {S1 S2 S5}; timeout S1; timeout S2; run 50ms", seed);
+        CHECK_MESSAGE(HasSubstring(text, "\nTerm 1 had a split vote: S1 and S2"), text);
+    }
+}
+
+TEST_CASE("rounds: after a partition, the overwrite is a headline, and the step-down is told") {
+    for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+        const std::string text = TranscriptOf(
+            "timeout S1; run 50ms; partition {S1 S2} {S3 S4 S5}; put x 1 to S1; run 50ms; timeout "
+            "S3; run until leader S3; put x 2 to S3 as C2; run 50ms; heal; run 200ms",
+            seed);
+        CHECK_MESSAGE(HasSubstring(text, "\nS3 overwrote x=1"), text);
+        CHECK_MESSAGE(HasSubstring(text, "S1 learned of term 2 and stepped down."), text);
+    }
+}
+
+TEST_CASE("rounds: a step-down by a higher term does not hide an earlier change") {
+    RecordedRun run = RunAfter(kAtRest + "latency S1 S3 9ms; timeout S3");
+    CHECK(StepTo<Voted>(run).facts.front().servers == std::vector{kS2, kS4, kS5});
+    CHECK(run.cluster().server(kS1).node().role() == Role::kLeader);
+}
+
+TEST_CASE("rounds: after an idle round, the next lasts until a change, or an election timeout") {
+    for (const std::string fault : {"crash S3; crash S4; crash S5", "hold AppendEntriesReply",
+                                    "cut S3 -> S1; cut S4 -> S1; cut S5 -> S1"}) {
+        RecordedRun run = RunAfter(kAtRest + fault + "; put x 1 to S1; run 200ms");
+        run.StepRound();
+        const Micros start = run.cluster().now();
+        run.StepRound();
+        CHECK_MESSAGE(run.cluster().now() - start >= 300 * kMillisecond, fault);
+        CHECK_MESSAGE(run.cluster().now() - start < 400 * kMillisecond, fault);
+    }
+    RecordedRun run = RunAfter(kAtRest + "timer S2 140ms; isolate S1");
+    run.StepRound();
+    run.StepRound();
+    CHECK(run.Steps(StepSize::kRound).back().facts.at(0).Is<Campaigned>());
+}
+
+TEST_CASE("step caption: the headline is what the picture shows as new") {
+    const std::string removal = TranscriptOf(kAtRest + "remove S1; run 60ms");
+    CHECK_MESSAGE(HasSubstring(removal, "\nS1 stepped down as leader of term 1"), removal);
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        const std::string text = TranscriptOf(
+            "timeout S1; run 50ms; crash S3; put x 1; run 30ms; snapshot S1; restart S3; run 100ms",
+            seed);
+        CHECK_MESSAGE(HasSubstring(text, "\nS1 sent InstallSnapshot to S3."), text);
+    }
+}
+
+TEST_CASE("step caption: a no-op on demand is explained, even beside other facts") {
+    for (const char* const demand : {"get x from S1", "get x from S1; put x 1 to S1", "add S6"}) {
+        const std::string text = TranscriptOf("set latency 7ms; " + kAtRest + demand + "; run 9ms");
+        CHECK_MESSAGE(HasSubstring(text, "S1 appended a no-op, because a"), text);
+    }
+}
+
+TEST_CASE("step caption: a sending names every addressee, even across a cut link") {
+    RecordedRun run = RunAfter(kAtRest + "partition {S1 S2} {S3 S4 S5}");
+    run.StepRound();
+    const std::string text = TranscriptOf(run.Steps(StepSize::kRound));
+    CHECK_MESSAGE(HasSubstring(text, "S1 sent a heartbeat to S2, S3, S4 and S5."), text);
+    CHECK_MESSAGE(HasSubstring(text, "S3, S4 and S5 did not receive a heartbeat"), text);
 }
 
 TEST_CASE("step caption: a vote is told as not yet saved, and a crash then loses it") {

@@ -347,6 +347,21 @@ void CheckReason(const RecordedStep& step) {
     }
 }
 
+// A step that tells of a server's commit does not add that the server held those entries back.
+void CheckCommitIsNotDenied(const RecordedStep& step) {
+    for (const Fact& commit : step.facts) {
+        if (!commit.Is<Committed, CommitLearned>()) continue;
+        for (const Fact& fact : step.facts) {
+            Index index = 0;
+            if (fact.Is<HeldBack>()) index = fact.first_index;
+            if (fact.Is<Stuck>()) index = fact.entries.front().id.index;
+            if (fact.Is<Reported>() && Reports<CommitHeldBack>(fact))
+                index = NodeEventAs<CommitHeldBack>(*fact.As<Reported>()->event)->index;
+            CHECK_FALSE((Contains(commit.servers, fact.server()) && Covers(commit, index)));
+        }
+    }
+}
+
 struct Auditor {
     std::set<std::size_t> checked_kinds{};
     std::set<std::string> checked_texts{};
@@ -403,6 +418,7 @@ struct Auditor {
         }
         for (const Fact& fact : step.facts) CheckFact(fact, step);
         if (!step.facts.empty()) CheckReason(step);
+        CheckCommitIsNotDenied(step);
         CheckText(step.caption.sentence);
         CheckText(step.caption.details);
     }

@@ -194,7 +194,7 @@ TEST_CASE("transcript: a membership change says who joins and leaves, and names 
     const std::string changes = Transcript(kElected, "change {S1 S2 S3 S6}; run 500ms");
     CHECK(changes ==
           "A membership change to change the voters to S1, S2, S3 and S6 was requested.\n"
-          "S1 appended the no-op of term 1 at index 1.\n"
+          "S1 appended a no-op, because a membership change needs a committed entry of its term.\n"
           "S1 committed the no-op of term 1, known to be stored on S1, S2 and S3.\n"
           "S1 started a membership change to add S6 and remove S4 and S5; new servers first catch "
           "up as learners.\n"

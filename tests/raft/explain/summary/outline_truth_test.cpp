@@ -282,6 +282,16 @@ constexpr SentenceKind kSentenceKinds[] = {
     {"{a} appended {entries} at index {index}, but it reached no other log.", IsOnlyHolder},
     {"{a} appended {entries}, but they reached no other log.", IsOnlyHolder},
     {"{a} appended {entries} at index {index}.", Appends},
+    {"{a} appended a no-op, because {demand} a committed entry of its term.",
+     [](const Reading& r) {
+         const Log& log = r.A().log();
+         for (Index index = log.first_index(); index <= log.last_index(); ++index) {
+             if (log.At(index).is_noop() &&
+                 !r.before().server(r.a()).node().log().Matches({log.At(index).term, index}))
+                 return true;
+         }
+         return false;
+     }},
     {"{servers} caught up by appending {entries} from {b}.", CatchesUp},
     {"{servers} appended {entries} from {b}.",
      [](const Reading& r) {
