@@ -50,6 +50,7 @@ constexpr LabSentence kLabSentences[] = {
     {"leader", _("S{server} is the leader of term {term}.")},
     {"step-down", _("S{server} is no longer a leader, in term {term}.")},
     {"start", _("Start({count}) on S{server} returns index {index}, term {term}.")},
+    {"send", _("S{server} sends to S{other}: {text}")},
     {"request", _("S{server} receives from S{other}: {text}")},
     {"reply", _("S{server} receives S{other}'s reply {text} to {other_text}")},
     {"apply", _("S{server} applies {text} at index {index}.")},

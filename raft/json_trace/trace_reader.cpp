@@ -2,6 +2,7 @@
 #include "raft/json_trace/trace_reader.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -63,6 +64,13 @@ std::size_t SizeOfRun(const TraceRun& run) {
     return size;
 }
 
+// Whether `line` is one that `go test` prints about a test or a package.
+bool IsFromGoTest(std::string_view line) {
+    constexpr std::array kStarts{"=== RUN ", "--- PASS: ", "--- FAIL: ", "ok  \t", "FAIL\t"};
+    return Trim(line) == "PASS" ||
+           std::ranges::any_of(kStarts, [&](const char* start) { return line.starts_with(start); });
+}
+
 }  // namespace
 
 bool LooksLikeTrace(std::string_view text) {
@@ -70,7 +78,7 @@ bool LooksLikeTrace(std::string_view text) {
         const std::string_view line = TakeUpTo(text, '\n');
         if (Trim(line).starts_with('#')) continue;
         if (LooksLikeTraceLine(line, /*in_trace=*/false) || Trim(line).starts_with("{\"") ||
-            line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t"))
+            IsFromGoTest(line))
             return true;
     }
     return false;

@@ -17,7 +17,7 @@
 
 namespace raft::json_trace {
 
-// Returns whether `text` has a line of a JSON trace or the output of a failed test. Lines that
+// Returns whether `text` has a line of a JSON trace or the output of `go test`. Lines that
 // begin with "#" do not count, so that the comments of a script may quote either.
 [[nodiscard]] bool LooksLikeTrace(std::string_view text);
 

@@ -153,7 +153,10 @@ std::string RunReport(const TraceRun& run, Language language) {
     }
     if (!has_violation) add(Conclusion(run));
     if (has_violation && !run.doubted_rules.empty()) add(Doubts(run));
-    if (run.failures.empty() && !run.has_verdict) std::ranges::for_each(NotChecked(run), add);
+    if (!run.failures.empty() || run.has_verdict) return text;
+    std::ranges::for_each(NotChecked(run), add);
+    add(_(
+        "This only replays what your test did. A bug that the test did not provoke is not found."));
     return text;
 }
 

@@ -77,7 +77,8 @@ Result<Input> ScriptInput(const std::string& path, std::string text) {
 Result<Input> TraceInput(json_trace::Trace trace) {
     if (!trace.runs.empty()) return Input(std::move(trace));
     const auto& problems = trace.test_failures.empty() ? trace.warnings : trace.test_failures;
-    const raft::LocalizedText error = _("no line of this JSON trace has the state of a server");
+    const raft::LocalizedText error =
+        _("this input has no line of a JSON trace with the state of a server");
     if (problems.empty()) return Error{error};
     return Error{raft::FormatText(_("{source}: {sentence}"),
                                   {{"source", error}, {"sentence", problems[0]}})};

@@ -32,6 +32,12 @@ done
 says "S2 won the election for term 1 (two-leaders.log:2)" run two-leaders.log --all
 ! grep -q timer said || fail "--all prints events that are not in the trace: $(cat said)"
 
+# The output of a test that prints no trace is not mistaken for a script.
+for output in '=== RUN   TestAgree' '--- PASS: TestAgree (1.16s)' 'PASS' $'ok  \t6.5840/raft1\t1.2s'; do
+    echo "$output" >untraced.log
+    says "no line of a JSON trace" run untraced.log
+done
+
 # The replay is a script, and the other subcommands take either.
 says "Election Safety" run a.raft
 "$program" export two-leaders.log >exported.raft && grep -q '^seen S2 leader' exported.raft ||

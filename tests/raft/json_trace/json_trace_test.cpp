@@ -45,7 +45,7 @@ Trace Read(const std::vector<std::string>& files) {
 // Returns the report, without the rules that lack keys.
 std::string VerdictOf(const TraceRun& run) {
     const std::string report = RunReport(run, Language::kEnglish);
-    return report.substr(0, report.find("Not checked"));
+    return report.substr(0, std::min(report.find("Not checked"), report.find("This only replays")));
 }
 
 std::string VerdictOf(const std::string& text) {
@@ -411,6 +411,8 @@ TEST_CASE("json trace: the report names a rule that may be broken, and claims no
                              Of(0, 1, "'term':1,'role':'leader','vote':0,'log':[],'commit':0") +
                              Of(1, 1, "'term':1,'log':[]") + Of(2, 1, "'term':1,'log':[]");
     CHECK(VerdictOf(text) == "All five properties hold in this run.\n");
+    CheckHas(RunReport(Read({text}).runs[0], Language::kEnglish),
+             "only replays what your test did");
     CHECK(VerdictOf(text + Of(0, 2, "'log':[1],'commit':1")) ==
           "No violation was proven. The rule “commit only with a majority” may be broken; see the "
           "warning.\n");

@@ -20,13 +20,18 @@ type deviation struct {
 
 var deviations []*deviation
 
-// deviate records a deviation that the given requests or replies show.
+// deviate records a deviation that the given requests or replies show. It cites the sending of the
+// deviating server's own requests, and the arrival of the others.
 func deviate(rule string, what sentence, messages ...*message) *deviation {
 	const deviationsMax = 2000
 	what = stamp(what)
 	d := &deviation{Rule: rule, What: &what}
 	for _, m := range messages {
-		if m.arrival.Say != "" {
+		if m.request == nil && m.from == what.Server {
+			departure := m.departure
+			departure.Text = m.method.name + " " + format(m.body)
+			d.Cited = append(d.Cited, departure)
+		} else if m.arrival.Say != "" {
 			d.Cited = append(d.Cited, m.arrival)
 		}
 		d.Fields = strings.Join(m.method.fieldNames(), ", ")
@@ -44,7 +49,7 @@ type serverEvidence struct {
 	campaigns   map[int]bool       // The terms in which it has asked for votes.
 	lastVote    *message           // The last granted vote that has arrived.
 	votesUnread bool               // Whether a reply may have been a vote that was not understood.
-	usedTerm    int                // The highest term in which it has sent or accepted a request.
+	newest      *message           // The first request of the highest term that it has sent or accepted.
 	promised    map[entry]bool     // Entries of its log that it has acknowledged or applied.
 	accepted    *message           // The last AppendEntries that it accepted.
 	confirmed   int                // The last index that any AppendEntries of that term has covered.
@@ -52,6 +57,7 @@ type serverEvidence struct {
 }
 
 type messageEvidence struct {
+	departure sentence // Of a request, without its text.
 	arrival   sentence
 	senderLog view
 }
@@ -83,10 +89,11 @@ func put[K comparable, V any](m *map[K]V, key K, value V) {
 
 func (in *instance) noteRequest(m *message) {
 	m.senderLog = in.log
+	m.departure = stamp(sentence{Say: "send", Server: in.id, Other: m.to})
 	if m.term() < 0 || m.kind() == "PreVote" || m.kind() == "" {
 		return
 	}
-	in.usedTerm = max(in.usedTerm, m.term())
+	in.noteTerm(m)
 	if m.kind() == "RequestVote" {
 		put(&in.campaigns, m.term(), true)
 		in.noteBallot(m)
@@ -94,6 +101,12 @@ func (in *instance) noteRequest(m *message) {
 		if entries := m.entries(); len(entries) > 0 && startIndex[entries[0].command] > 0 {
 			indicesAgree = indicesAgree && startIndex[entries[0].command] == m.number(m.shape().prevIndex)+1
 		}
+	}
+}
+
+func (in *instance) noteTerm(m *message) {
+	if in.newest == nil || m.term() > in.newest.term() {
+		in.newest = m
 	}
 }
 
@@ -115,8 +128,7 @@ func (in *instance) noteBallot(m *message) {
 	if first.voter != in {
 		rule, what.Say = "persist-vote", "two-votes-restart"
 	}
-	granted := slices.DeleteFunc([]*message{first.request, m}, func(m *message) bool { return m.from == in.id })
-	cause := *deviate(rule, what, granted...)
+	cause := *deviate(rule, what, first.request, m)
 	cause.What = nil // It would repeat the warning.
 	warn(what, &cause)
 }
@@ -183,7 +195,7 @@ func (in *instance) endHandler(reply *message, before handlerStart) {
 		}
 		return
 	}
-	in.usedTerm = max(in.usedTerm, m.term())
+	in.noteTerm(m)
 	if m.term() < before.term {
 		deviate("stale-term", sentence{Say: "accepts-stale", Server: in.id, Term: m.term(), Count: before.term, Text: m.method.name}, m)
 	}
@@ -340,8 +352,8 @@ func (in *instance) checkCommit(applied entry) {
 // ---- Persistence ----
 
 func (in *instance) checkRestoredTerm(term int) {
-	if term < in.usedTerm {
-		deviate("persist", sentence{Say: "forgets-term", Server: in.id, Term: in.usedTerm, Count: term})
+	if m := in.newest; m != nil && term < m.term() {
+		deviate("persist", sentence{Say: "forgets-term", Server: in.id, Term: m.term(), Count: term}, m)
 	}
 }
 

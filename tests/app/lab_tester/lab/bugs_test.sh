@@ -89,6 +89,12 @@ says "The test passed.* $warning"
 RAFT_BUG=votes-twice ends 0 "^$warning" --replay test-elections-4.raft "$lab"
 ! grep 'no longer fail' said || fail "a warning that repeats is called fixed"
 
+# A server's own RequestVote can be the only evidence of its second vote, here because it reads its term late.
+package=$("$tests/make_layout" 2026 late-term)
+sed -i 's/^\tvar reply RequestVoteReply$/\ttime.Sleep(time.Duration(peer) * 60 * time.Millisecond)\n\trf.mu.Lock()\n\targs.Term = rf.currentTerm\n\trf.mu.Unlock()\n&/' "$package/election.go"
+run_test --stage elections --seeds 1..300 "$package"
+says '^>> .* S([0-4]) sends to S[0-4]: RequestVote \{Term:[0-9]+ CandidateId:\1 '
+
 # -o ends up with one run. Both seeds warn in the first stage, and 14 fails in a later one.
 RAFT_BUG=votes-twice ends 1 '^Warning: ' --seed 14 -o last.raft "$lab"
 head -1 last.raft | grep -v Warning >/dev/null || fail "a failure does not replace a warning"
