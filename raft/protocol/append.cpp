@@ -9,14 +9,19 @@ namespace raft {
 namespace {
 
 // In a valid request, terms are positive, never decrease, and do not exceed the leader's term.
-bool TermsInOrder(const Message& message, const AppendEntries& request) {
+// Returns what is wrong with `request`, or nullopt if nothing is.
+std::optional<AppendVerdict> JudgeTerms(const Message& message, const AppendEntries& request) {
     Term previous_term = request.prev_log.term;
+    const bool starts_log = request.prev_log.index == 0;
+    if (starts_log != (previous_term == 0)) return AppendVerdict::kInvalidPrevLog;
+    if (previous_term > message.term) return AppendVerdict::kLaterPrevTerm;
     for (const Entry& entry : request.entries) {
-        if (entry.term < previous_term || entry.term == 0) return false;
+        if (entry.term == 0) return AppendVerdict::kZeroEntryTerm;
+        if (entry.term > message.term) return AppendVerdict::kLaterEntryTerm;
+        if (entry.term < previous_term) return AppendVerdict::kDecreasingTerms;
         previous_term = entry.term;
     }
-    const bool starts_log = request.prev_log.index == 0;
-    return previous_term <= message.term && starts_log == (request.prev_log.term == 0);
+    return std::nullopt;
 }
 
 }  // namespace
@@ -78,8 +83,8 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
                                                       const AppendEntries& request) const {
     if (leading() != nullptr) return AppendVerdict::kFromOwnTerm;
     // Under the bug forget-term, terms along a log do decrease.
-    const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
-    if (!in_order) return AppendVerdict::kInvalidRequest;
+    const std::optional<AppendVerdict> malformed = JudgeTerms(message, request);
+    if (malformed.has_value() && !HasBug(Bug::kForgetTerm)) return malformed;
     // The leader has every committed entry (Leader Completeness), so it cannot contradict one.
     const Index prev_index = request.prev_log.index;
     if (prev_index < log_.base().index || prev_index > commit_index_) return std::nullopt;

@@ -24,7 +24,8 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 
     // Not in Figure 13: drop an invalid request, and skip a chunk that is not the next one needed.
     const SnapshotVerdict verdict = JudgeChunk(message, request);
-    if (verdict == kFromOwnTerm || verdict == kInvalidRequest) {
+    if (verdict == kFromOwnTerm || verdict == kNoLastEntry || verdict == kLaterTerm ||
+        verdict == kCommitted || verdict == kNoVoters) {
         Emit(trace::Chunk(*this, message, request, verdict));
         return;
     }
@@ -69,19 +70,18 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 SnapshotVerdict Node::JudgeChunk(const Message& message, const InstallSnapshot& request) const {
     const EntryId last_included = request.last_included;
     if (leading() != nullptr) return SnapshotVerdict::kFromOwnTerm;
-    if (last_included.term == 0 || last_included.index == 0 || last_included.term > message.term) {
-        return SnapshotVerdict::kInvalidRequest;
-    }
+    if (last_included.term == 0 || last_included.index == 0) return SnapshotVerdict::kNoLastEntry;
+    if (last_included.term > message.term) return SnapshotVerdict::kLaterTerm;
     const bool is_old = last_included.index <= commit_index_;
     const bool skips_step_6 = HasBug(Bug::kSnapshotDiscardsLog) && log_.Matches(last_included);
     if (is_old && !HasBug(Bug::kInstallOldSnapshot) && !skips_step_6)
         return SnapshotVerdict::kNotNeeded;
     // Terms never decrease along a log.
     if (!is_old && last_included.term < *log_.TermAt(commit_index_))
-        return SnapshotVerdict::kInvalidRequest;
+        return SnapshotVerdict::kCommitted;
     // The receiver cannot supply a missing configuration: those in its log may be uncommitted.
     if (request.config == nullptr || request.config->voters.empty()) {
-        return SnapshotVerdict::kInvalidRequest;
+        return SnapshotVerdict::kNoVoters;
     }
     return snapshot_receiver_.JudgeOrder(message.from, request);
 }

@@ -150,7 +150,11 @@ enum class AppendVerdict : std::uint8_t {
     kUnchecked,          // Bug heartbeat-without-check: success although the logs do not match.
     kCommitted,          // Dropped: prevLogTerm contradicts a committed entry.
     kReplacesCommitted,  // Dropped: step 3 would delete a committed entry.
-    kInvalidRequest,     // Dropped: the request is malformed.
+    kInvalidPrevLog,     // Dropped: only one of prevLogIndex and prevLogTerm is 0.
+    kLaterPrevTerm,      // Dropped: prevLogTerm > term.
+    kLaterEntryTerm,     // Dropped: an entry's term > term.
+    kZeroEntryTerm,      // Dropped: an entry has term 0.
+    kDecreasingTerms,    // Dropped: an entry's term is lower than that of the entry before it.
     kFromOwnTerm,        // Dropped: the receiver is itself the leader.
 };
 
@@ -361,15 +365,18 @@ struct SnapshotTaken {
 };
 
 enum class SnapshotVerdict : std::uint8_t {
-    kInstalled,       // It was the last chunk, and the snapshot is installed.
-    kStored,          // The chunk was stored.
-    kWrongOffset,     // Rejected: wrong offset, because a chunk was lost or duplicated.
-    kOlder,           // Rejected: the leader has since started sending a newer snapshot.
-    kNotNeeded,       // Acknowledged with no change: lastIncludedIndex <= commitIndex.
-    kStaleTerm,       // Rejected: term < currentTerm.
-    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
-    kInvalidRequest,  // Dropped: the request is malformed or contradicts a committed entry.
-    kUnreadable,      // Dropped: the state machine cannot parse the data.
+    kInstalled,    // It was the last chunk, and the snapshot is installed.
+    kStored,       // The chunk was stored.
+    kWrongOffset,  // Rejected: wrong offset, because a chunk was lost or duplicated.
+    kOlder,        // Rejected: the leader has since started sending a newer snapshot.
+    kNotNeeded,    // Acknowledged with no change: lastIncludedIndex <= commitIndex.
+    kStaleTerm,    // Rejected: term < currentTerm.
+    kFromOwnTerm,  // Dropped: the receiver is itself the leader.
+    kNoLastEntry,  // Dropped: lastIncludedIndex or lastIncludedTerm is 0.
+    kLaterTerm,    // Dropped: lastIncludedTerm > term.
+    kCommitted,  // Dropped: lastIncludedTerm is lower than the term of an earlier, committed entry.
+    kNoVoters,   // Dropped: its configuration has no voter.
+    kUnreadable,  // Dropped: the state machine cannot parse the data.
 };
 
 // An InstallSnapshot was decided (Figure 13).

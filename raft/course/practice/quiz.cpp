@@ -458,7 +458,11 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged,
         case AppendVerdict::kUnchecked:
         case AppendVerdict::kCommitted:
         case AppendVerdict::kReplacesCommitted:
-        case AppendVerdict::kInvalidRequest:
+        case AppendVerdict::kInvalidPrevLog:
+        case AppendVerdict::kLaterPrevTerm:
+        case AppendVerdict::kLaterEntryTerm:
+        case AppendVerdict::kZeroEntryTerm:
+        case AppendVerdict::kDecreasingTerms:
         case AppendVerdict::kFromOwnTerm:
             return;  // The others arise only from injected messages or with a rule broken.
     }

@@ -15,6 +15,12 @@ constexpr RuleCitation kStaleLeader = {
 constexpr RuleCitation kContradiction{
     _("Every later leader has every committed entry (Leader Completeness). A contradiction means "
       "that a bug was injected, a message was forged or a disk lost data."), "§5.4", "§3.6"};
+constexpr RuleCitation kOrderOfTerms{
+    _("Terms never decrease along a log, and no entry has a term higher than its leader's."),
+    "§5.3", "§3.5"};
+constexpr RuleCitation kValidSnapshot{
+    _("A valid snapshot ends at a committed entry, and its configuration has at least one voter."),
+    "§7", "§5.1"};
 constexpr RuleCitation kNoopOnDemand{
     _("A leader knows which entries are committed only once it has committed one of its own term. "
       "A no-op provides that entry without waiting for a write."), "§8", "§6.4"};
@@ -61,10 +67,25 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
     {AppendVerdict::kReplacesCommitted, "replaces-committed", kBad, kNormal, {},
      _("{server} dropped {leader}'s AppendEntries: it would have replaced a committed entry."),
      kContradiction},
-    {AppendVerdict::kInvalidRequest, "invalid-request", kBad, kNormal, {},
-     _("{server} dropped {leader}'s AppendEntries: the request was malformed."),
-     {_("Terms never decrease along a log, and no entry has a term higher than its leader's."),
-      "§5.3", "§3.5"}},
+    {AppendVerdict::kInvalidPrevLog, "invalid-prev-log", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: prevLogIndex was {index} and prevLogTerm was "
+       "{prev_term}, but either both are 0 or neither is."),
+     kNoRule},
+    {AppendVerdict::kLaterPrevTerm, "later-prev-term", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: prevLogTerm {prev_term} was higher than the "
+       "request's own term {term}."),
+     kOrderOfTerms},
+    {AppendVerdict::kLaterEntryTerm, "later-entry-term", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: it had an entry from a later term than the "
+       "request's own term {term}."),
+     kOrderOfTerms},
+    {AppendVerdict::kZeroEntryTerm, "zero-entry-term", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: it had an entry of term 0."),
+     kNoRule},
+    {AppendVerdict::kDecreasingTerms, "decreasing-terms", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: an entry had a lower term than the entry "
+       "before it."),
+     kOrderOfTerms},
     {AppendVerdict::kFromOwnTerm, "own-term", kBad, kNormal, {},
      _("{server} dropped {leader}'s AppendEntries for term {term}: {server} was itself the "
        "leader."),
@@ -384,11 +405,21 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
      _("{server} dropped {leader}'s InstallSnapshot for term {term}: {server} was itself the "
        "leader."),
      {_("Each term has at most one leader (Election Safety)."), "§5.2", "§3.4"}},
-    {SnapshotVerdict::kInvalidRequest, "invalid-request", kBad, kNormal, {},
-     _("{server} dropped {leader}'s snapshot up to {last}: it was malformed or contradicted a "
-       "committed entry."),
-     {_("A valid snapshot ends at a committed entry, and its configuration has at least one "
-        "voter."), "§7", "§5.1"}},
+    {SnapshotVerdict::kNoLastEntry, "no-last-entry", kBad, kNormal, {},
+     _("{server} dropped {leader}'s InstallSnapshot: lastIncludedIndex and lastIncludedTerm were "
+       "not both at least 1."),
+     kValidSnapshot},
+    {SnapshotVerdict::kLaterTerm, "later-term", kBad, kNormal, {},
+     _("{server} dropped {leader}'s snapshot up to {last}: lastIncludedTerm was higher than the "
+       "request's own term {term}."),
+     kOrderOfTerms},
+    {SnapshotVerdict::kCommitted, "committed", kBad, kNormal, {},
+     _("{server} dropped {leader}'s snapshot up to {last}: {server} had committed an earlier "
+       "entry with a higher term."),
+     kContradiction},
+    {SnapshotVerdict::kNoVoters, "no-voters", kBad, kNormal, {},
+     _("{server} dropped {leader}'s snapshot up to {last}: its configuration had no voter."),
+     kValidSnapshot},
     {SnapshotVerdict::kUnreadable, "unreadable", kBad, kNormal, {Rule::kSaveSnapshot, kRejected},
      _("{server} dropped {leader}'s snapshot up to {last}: its {stored} bytes could not be "
        "parsed."),

@@ -70,7 +70,11 @@ MsgId AppendOutcome(const raft::AppendJudged& append, const raft::Log& log) {
             return _("{server} skips the check");
         case kStaleTerm:
         case kReplacesCommitted:
-        case kInvalidRequest:
+        case kInvalidPrevLog:
+        case kLaterPrevTerm:
+        case kLaterEntryTerm:
+        case kZeroEntryTerm:
+        case kDecreasingTerms:
         case kFromOwnTerm:
             return {};
     }

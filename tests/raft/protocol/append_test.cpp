@@ -208,20 +208,21 @@ TEST_CASE("append: a request that contradicts a committed entry gets no reply") 
 }
 
 TEST_CASE("append: a request with impossible terms is dropped") {
-    const std::vector<AppendParts> wrong = {
-        {.prev = {4, 2}, .entries = {5, 4}},  // Decreasing terms.
-        {.prev = {4, 2}, .entries = {3}},     // Below prevLogTerm.
-        {.prev = {4, 2}, .entries = {6}},     // An entry of a future term.
-        {.prev = {6, 2}},                     // A future prevLogTerm.
-        {.prev = {0, 0}, .entries = {0}},     // An entry of term 0.
-        {.prev = {4, 0}, .entries = {4}},     // A term for index 0.
-        {.prev = {0, 2}, .entries = {4}},     // Term 0 for an existing index.
+    using enum AppendVerdict;
+    const std::vector<std::pair<AppendParts, AppendVerdict>> wrong = {
+        {{.prev = {4, 2}, .entries = {5, 4}}, kDecreasingTerms},
+        {{.prev = {4, 2}, .entries = {3}}, kDecreasingTerms},
+        {{.prev = {4, 2}, .entries = {6}}, kLaterEntryTerm},
+        {{.prev = {6, 2}}, kLaterPrevTerm},
+        {{.prev = {0, 0}, .entries = {0}}, kZeroEntryTerm},
+        {{.prev = {4, 0}, .entries = {4}}, kInvalidPrevLog},
+        {{.prev = {0, 2}, .entries = {4}}, kInvalidPrevLog},
     };
 
-    for (const AppendParts& parts : wrong) {
+    for (const auto& [parts, verdict] : wrong) {
         Server server = FollowerWith({1, 4});
         server.Step(Append(kFromLeader, parts));
-        CHECK(JudgementOf(server).verdict == AppendVerdict::kInvalidRequest);
+        CHECK(JudgementOf(server).verdict == verdict);
         CHECK(server.out.empty());
         CHECK(TermsOf(server.node.log()) == Terms{1, 4});
     }

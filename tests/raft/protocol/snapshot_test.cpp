@@ -298,21 +298,21 @@ TEST_CASE("install: a leader drops a snapshot from another leader of the same te
 }
 
 TEST_CASE("install: an invalid request is dropped") {
-    const std::vector<ChunkParts> wrong = {
-        {.last = {0, 4}},
-        {.last = {3, 0}},
-        {.last = {6, 4}},                              // A future term.
-        {.last = {1, 4}},                              // Below the term of a committed entry.
-        {.last = {3, 4}, .config = ConfigOf({}, {})},  // No voters.
-        {.last = {3, 4}, .config = nullptr},
+    using enum SnapshotVerdict;
+    const std::vector<std::pair<ChunkParts, SnapshotVerdict>> wrong = {
+        {{.last = {0, 4}}, kNoLastEntry},
+        {{.last = {3, 0}}, kNoLastEntry},
+        {{.last = {6, 4}}, kLaterTerm},
+        {{.last = {1, 4}}, kCommitted},
+        {{.last = {3, 4}, .config = ConfigOf({}, {})}, kNoVoters},
+        {{.last = {3, 4}, .config = nullptr}, kNoVoters},
     };
 
-    for (const ChunkParts& parts : wrong) {
-        CAPTURE(parts.last.term);
+    for (const auto& [parts, verdict] : wrong) {
         Server server = FollowerWith({1, 2}, 2);
         server.Tick(kMillisecond);
         server.Step(Chunk(kFromLeader, parts));
-        CHECK(JudgementOf(server).verdict == SnapshotVerdict::kInvalidRequest);
+        CHECK(JudgementOf(server).verdict == verdict);
         CHECK(server.out.empty());
         CHECK(server.node.log().last_index() == 2);
         CHECK(server.node.election_elapsed() == kMillisecond);
