@@ -63,7 +63,7 @@ void Node::AppendNoopFor(LogReason reason) {
     // The target of a transfer must be able to catch up (dissertation §3.10).
     if (leader_state().transfer.has_value() || HasBug(Bug::kNoopAsHeartbeat)) return;
     leader_state().noop_reason = reason;
-    AppendAndSend({current_term_, nullptr}, reason);
+    AppendAndSend({current_term_, std::make_shared<const Payload>(Noop{})}, reason);
 }
 
 }  // namespace raft

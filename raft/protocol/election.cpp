@@ -87,7 +87,7 @@ void Node::BecomeLeader() {
 
     // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
     // provides that entry without waiting for a client (§8; dissertation §6.4).
-    AppendAndSend({current_term_, nullptr}, LogReason::kNoop);
+    AppendAndSend({current_term_, std::make_shared<const Payload>(Noop{})}, LogReason::kNoop);
     // If the no-op waits for the disk, a heartbeat announces the leadership.
     if (options_.leader_disk_mode == LeaderDisk::kFirst) Heartbeat();
 }

@@ -64,7 +64,7 @@ using Payload = std::variant<Noop, LogCommand, Configuration, OpenSession, Entry
 // A log entry. The payload is immutable, so that servers, messages and disks can share it.
 struct Entry {
     Term term = 0;
-    std::shared_ptr<const Payload> payload{};  // Null is a no-op.
+    std::shared_ptr<const Payload> payload{};  // Null if only the term is known.
 
     // Each of these four returns null if the payload is of another kind.
     [[nodiscard]] const Configuration* configuration() const {
@@ -79,6 +79,9 @@ struct Entry {
     [[nodiscard]] const EntryLabel* label() const {
         return payload == nullptr ? nullptr : std::get_if<EntryLabel>(payload.get());
     }
+    // Whether only the term is known, as in a textbook's table of logs.
+    [[nodiscard]] bool is_bare() const { return payload == nullptr; }
+    // A bare entry acts like a no-op and equals one, but a reader must not be told that it is one.
     [[nodiscard]] bool is_noop() const {
         return payload == nullptr || std::holds_alternative<Noop>(*payload);
     }

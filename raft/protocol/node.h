@@ -385,6 +385,7 @@ class Node {
     [[nodiscard]] Index LastSendableIndex() const;
     void AppendAndSend(Entry entry, LogReason reason);
     void SendPending(Progress& progress);  // Sends unsent entries, as flow control allows.
+    [[nodiscard]] bool HasPending(const Progress& progress) const;
     // A `count` of 0 is a heartbeat. Calls SendSnapshot instead if prevLogTerm was compacted away.
     void SendAppendEntries(Progress& progress, std::size_t count);
     [[nodiscard]] std::size_t BatchSize(const Progress& progress, Index last_index) const;

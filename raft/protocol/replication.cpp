@@ -88,9 +88,11 @@ void Node::SendHeartbeat(Progress& progress) {
             std::max(progress.unacked_last_index,
                      std::min(LastSendableIndex(), progress.next_index - 1 + kGrownSizeMax));
         SendAppendEntries(progress, BatchSize(progress, last_index));
+    } else if (HasPending(progress)) {
+        // A given leader has sent nothing yet, or an option that held entries back has changed.
+        SendPending(progress);
     } else {
         SendAppendEntries(progress, 0);
-        SendPending(progress);  // Entries that were held back by an option that has since changed.
     }
 
     // TimeoutNow has no reply and may have been lost (dissertation §3.10).
@@ -124,11 +126,15 @@ void Node::AppendAndSend(Entry entry, LogReason reason) {
 
 // Figure 2, Leaders: if last log index >= nextIndex, send the entries starting at nextIndex.
 void Node::SendPending(Progress& progress) {
-    const Index last_index = LastSendableIndex();
-    while (last_index >= progress.next_index && progress.MaySend(options_.max_inflight)) {
-        SendAppendEntries(progress, BatchSize(progress, last_index));
+    while (HasPending(progress)) {
+        SendAppendEntries(progress, BatchSize(progress, LastSendableIndex()));
         if (progress.state != ProgressState::kReplicate) return;  // Only then can it pipeline.
     }
+}
+
+// Whether this follower can be sent new entries now.
+bool Node::HasPending(const Progress& progress) const {
+    return LastSendableIndex() >= progress.next_index && progress.MaySend(options_.max_inflight);
 }
 
 Index Node::LastSendableIndex() const {

@@ -17,8 +17,8 @@ LocalizedText NameOf(EntryId id) {
     return FormatText(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
 }
 
-// "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client, its serial
-// number and any session index: "x=1@C1/7", "x=1@C1/7@2".
+// "x=1", "noop", "config{S1 S2}" or "?". With `with_client`, a command also names its client, its
+// serial number and any session index: "x=1@C1/7", "x=1@C1/7@2".
 std::string PayloadText(const Entry& entry, bool with_client) {
     if (const Configuration* config = entry.configuration())
         return "config" + PrintConfiguration(*config);
@@ -26,7 +26,7 @@ std::string PayloadText(const Entry& entry, bool with_client) {
         return "session@" + PrintClient(session->client);
     if (const EntryLabel* label = entry.label()) return '"' + label->text + '"';
     const LogCommand* command = entry.command();
-    if (command == nullptr) return "noop";
+    if (command == nullptr) return entry.is_bare() ? "?" : "noop";
     const Operation& operation = command->operation;
     std::string text = operation.key + "=" + operation.value;
     if (operation.kind == Operation::Kind::kIncrement)

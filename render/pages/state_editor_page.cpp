@@ -59,13 +59,15 @@ verify::StateTable ExampleTable() {
     return table;
 }
 
+constexpr const char* kSavedAsDown = "down";  // In place of the role.
+
 // Returns `table` as `UiState::state_editor_cells`.
 std::vector<std::string> SavedCellsOf(const verify::StateTable& table) {
     if (table == ExampleTable()) return {};
     std::vector<std::string> cells{table.first_index};
     for (const verify::TableRow& row : table.rows) {
         cells.insert(cells.end(), row.cells.begin(), row.cells.end());
-        cells.emplace_back(sim::NameOf(row.role));
+        cells.emplace_back(row.is_down ? kSavedAsDown : sim::NameOf(row.role));
     }
     return cells;
 }
@@ -82,7 +84,7 @@ verify::StateTable TableOfSavedCells(const std::vector<std::string>& cells) {
         for (const raft::Role role : {raft::Role::kCandidate, raft::Role::kLeader}) {
             if (*next == sim::NameOf(role)) row.role = role;
         }
-        ++next;
+        row.is_down = *next++ == kSavedAsDown;
     }
     return table;
 }
@@ -117,9 +119,10 @@ struct EditorState {
     bool is_export_pending = false;     // Open the export dialog, now that the state is open.
 };
 
-MsgId RoleTitle(raft::Role role) {
-    if (role == raft::Role::kFollower) return _("Follower");
-    return role == raft::Role::kLeader ? _("Leader") : _("Candidate");
+MsgId RoleTitle(const verify::TableRow& row) {
+    if (row.is_down) return _("Crashed");
+    if (row.role == raft::Role::kFollower) return _("Follower");
+    return row.role == raft::Role::kLeader ? _("Leader") : _("Candidate");
 }
 
 std::vector<std::string> DisplayNames(const View& view) {
@@ -298,7 +301,7 @@ class StateEditorPage {
         const Reconstruction key(view_.cluster);
         std::vector<raft::NodeId> winners;
         for (const raft::verify::Candidacy& candidacy : key.elections().candidacies) {
-            if (candidacy.wins()) winners.push_back(candidacy.candidate);
+            if (candidacy.wins) winners.push_back(candidacy.candidate);
         }
         std::ranges::sort(winners);
         if (winners.empty()) return;
@@ -333,8 +336,8 @@ class StateEditorPage {
                         .append(" ")
                         .append(cells.cells.at(i));
             }
-            if (cells.role != raft::Role::kFollower)
-                text.append(", ").append(view_.Say(RoleTitle(cells.role)));
+            if (cells.role != raft::Role::kFollower || cells.is_down)
+                text.append(", ").append(view_.Say(RoleTitle(cells)));
             text += "\n";
         }
         if (!table_.first_index.empty())
@@ -569,8 +572,7 @@ class StateEditorPage {
                     return error.row == row && error.entry_position == index - given.first_index;
                 });
             if (const raft::Entry* const entry = given.At(index)) {
-                DrawPlainEntry(canvas, theme_, entry->term,
-                               entry->is_noop() ? "" : CellOf(view_, *entry).label, box);
+                DrawPlainEntry(canvas, theme_, entry->term, CellOf(view_, *entry).label, box);
                 DrawFate(canvas, FateOf({entry->term, index}), box);
             }
             if (has_parse_error) {
@@ -702,14 +704,19 @@ class StateEditorPage {
     void AddRoleButton(Form& form, std::size_t row) {
         using raft::Role;
         if (edits_disks_) return;
-        Role& role = table_.rows[row].role;
-        const FormButtonStyle style{.is_on = role != Role::kFollower,
-                                    .tooltip = _("Switch between follower, leader and candidate."),
-                                    .id = "role " + std::to_string(row)};
-        if (form.Button(RoleTitle(role), style)) {
-            role = role == Role::kFollower ? Role::kLeader
-                   : role == Role::kLeader ? Role::kCandidate
-                                           : Role::kFollower;
+        verify::TableRow& cells = table_.rows[row];
+        const FormButtonStyle style{
+            .is_on = cells.role != Role::kFollower || cells.is_down,
+            .tooltip = _("Switch between follower, leader, candidate and crashed."),
+            .id = "role " + std::to_string(row)};
+        if (!form.Button(RoleTitle(cells), style)) return;
+        if (cells.is_down) {
+            cells.is_down = false;
+        } else if (cells.role == Role::kCandidate) {
+            cells.role = Role::kFollower;
+            cells.is_down = true;
+        } else {
+            cells.role = cells.role == Role::kFollower ? Role::kLeader : Role::kCandidate;
         }
     }
 

@@ -753,7 +753,7 @@ std::vector<std::string> EntryTooltip(const View& view, const Node& node, raft::
     std::vector<std::string> lines{
         translator.Say(_("Entry {index} of {server}"),
                        {{"index", Digits(index)}, {"server", translator.Server(node.id())}}),
-        sim::PrintEntryContent(entry) + translator.Say(_(", ")) +
+        (entry.is_bare() ? "" : sim::PrintEntryContent(entry) + translator.Say(_(", "))) +
             translator.Say(kTermNumber, {{"term", Digits(entry.term)}}),
         translator.Say(index <= node.commit_index() ? _("committed")
                        : view.cluster.IsCommitted(node.log(), index)

@@ -147,6 +147,16 @@ TEST_CASE("state editor: an unedited drawing gives way to the next one") {
     CHECK_FALSE(FindFrameText("132"));
 }
 
+TEST_CASE("state editor: a row can be marked as crashed, and runs that way") {
+    EditorFixture fixture;
+    fixture.Open();
+    for (const char* const role : {"Follower", "Leader", "Candidate"}) fixture.Click(role);
+    CHECK(FindFrameText("Crashed"));
+    CHECK(fixture.ui.state_editor_cells.back() == "down");
+    fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
+    CHECK_FALSE(fixture.workspace.run().cluster().servers().back().up());
+}
+
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     EditorFixture fixture;
     fixture.Open();
@@ -367,7 +377,7 @@ TEST_CASE("state editor: it edits only what was changed on the disks, or says wh
     REQUIRE(fixture.ui.page == views::Page::kDiskEditor);
     fixture.Press(ImGuiKey_Tab);
     fixture.Type("7");
-    CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17:noop]"));
+    CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17]"));
     fixture.Press(ImGuiKey_Enter);
     CHECK(fixture.ui.page == views::Page::kSession);
     CHECK(fixture.LogOf(2) == "1:x=1 7");

@@ -583,7 +583,7 @@ Json EntryJson(raft::Index index, const raft::Entry& entry) {
         json["kind"] = "label";
         json["label"] = label->text;
     } else {
-        json["kind"] = raft::sim::IsHole(entry) ? "hole" : "noop";
+        json["kind"] = raft::sim::IsHole(entry) ? "hole" : entry.is_bare() ? "unknown" : "noop";
     }
     return json;
 }
@@ -828,7 +828,7 @@ Json AnswerKeyJson(const raft::verify::Reconstruction& job) {
     Json elections = Json::array();
     for (const raft::verify::Candidacy& candidacy : job.elections().candidacies) {
         elections.push_back({{"server", NameJson(candidacy.candidate)},
-                             {"can_win", candidacy.wins()},
+                             {"can_win", candidacy.wins},
                              {"voters", NamesJson(candidacy.voters)},
                              {"refusers", NamesJson(candidacy.refusers)}});
     }

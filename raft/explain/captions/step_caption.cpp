@@ -57,9 +57,7 @@ void CompleteFromState(Fact& fact, const Cluster& cluster) {
         fact.last_index <= log.last_index() && cluster.violations().empty()) {
         for (Index index = fact.first_index; index <= fact.last_index; ++index) {
             const Entry& entry = log.At(index);
-            // A given entry that has only a term looks like a no-op.
-            if (!entry.is_noop() || entry.term == server.node().current_term())
-                fact.entries.push_back({{entry.term, index}, entry});
+            if (!entry.is_bare()) fact.entries.push_back({{entry.term, index}, entry});
         }
     }
     // The leader may have committed more since it sent the entries.

@@ -341,7 +341,8 @@ struct SummaryOf {
         std::string text;
         for (std::size_t i = 0; i < std::min(count, kMaxEntriesShown); ++i) {
             const raft::Entry& entry = append.entries[i];
-            text += "  " + PrintEntryContent(entry) + " (t" + std::to_string(entry.term) + ")";
+            const std::string term = "t" + std::to_string(entry.term);
+            text += "  " + (entry.is_bare() ? term : PrintEntryContent(entry) + " (" + term + ")");
         }
         lines.push_back(count == 0 ? LocalizedText(_("no entries (heartbeat)"))
                         : count > kMaxEntriesShown

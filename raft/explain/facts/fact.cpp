@@ -29,9 +29,7 @@ void NameEntries(Fact& fact, const Entries& entries, Index first) {
     for (Index index = std::max(first, fact.first_index);
          index <= fact.last_index && index - first < entries.size(); ++index) {
         const Entry& entry = entries[index - first];
-        // A given entry that has only a term looks like a no-op.
-        if (!entry.is_noop() || entry.term == fact.term)
-            fact.entries.push_back({{entry.term, index}, entry});
+        if (!entry.is_bare()) fact.entries.push_back({{entry.term, index}, entry});
     }
 }
 

@@ -653,8 +653,7 @@ void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason
         if (first_appended_index_.size() > kRememberedMax)
             first_appended_index_.erase(first_appended_index_.begin());
     }
-    // A given entry that has only a term looks like a no-op, but is not a leader's no-op.
-    if (entry.content.open_session() != nullptr || (is_given && entry.content.is_noop())) return;
+    if (entry.content.open_session() != nullptr || entry.content.is_bare()) return;
     if (const LogCommand* const command = entry.content.command();
         command != nullptr && !is_given) {
         const auto has_issued = [&](const Request& request) {

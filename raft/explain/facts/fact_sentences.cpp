@@ -917,6 +917,7 @@ MsgId NoopOnDemandSentence(LogReason reason) {
 }
 
 LocalizedText NamedEntry::Name() const {
+    if (content.is_bare()) return EntriesByIndex(id.index, id.index);
     if (content.is_noop()) return FormatText(_("the no-op of term {term}"), {{"term", id.term}});
     if (const Configuration* const configuration = content.configuration()) {
         return FormatText(configuration->joint()

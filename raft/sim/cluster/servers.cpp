@@ -188,6 +188,7 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     state.next_index = log.last_index() + 1;
     while (state.next_index > state.commit_index + 1 && log.TermAt(state.next_index - 1) == term)
         state.next_index -= 1;
+    if (given.next_index) state.next_index = *given.next_index;
     server.apply_limit_index_ = state.commit_index;
     server.disk_ = Disk(state.disk);
     server.node_.ForceState(state);

@@ -110,7 +110,7 @@ Status Simulation::TakeFailure() {
 }
 
 void Simulation::Begin() {
-    if (has_begun) return;
+    if (has_begun) return given_servers.clear();
     has_begun = true;
     clients.RecordGivenCommands(*this);
     given_servers.clear();

@@ -113,7 +113,10 @@ Status Crash::Do(Simulation& sim) const {
     } else if (torn) {
         target.ArmCrash(Stage::kPersist, /*tears=*/true);
     } else {
+        // A crash marks a server in the given table as down. What the table omits stays open.
+        std::vector<GivenServer> table = sim.given_servers;
         sim.servers.CrashNow(sim, target, std::nullopt, sim.command_event);
+        sim.given_servers = std::move(table);
     }
     return Status::Ok();
 }

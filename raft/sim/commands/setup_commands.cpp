@@ -441,6 +441,13 @@ constexpr ArgumentType<std::vector<Entry>> kGivenLogArg{
     },
     PrintEntries};
 
+constexpr ArgumentType<std::optional<Index>> kNextIndexArg{
+    "N",
+    [](TokenReader& reader, std::optional<Index>& index) {
+        kIndexArg.read(reader, index.emplace());
+    },
+    [](const std::optional<Index>& index) { return index ? std::to_string(*index) : ""; }};
+
 static Arguments GivenArguments(SetInitialState& command) {
     using Stated = GivenServer::StatedDefaults;
     GivenServer& given = command;
@@ -454,6 +461,7 @@ static Arguments GivenArguments(SetInitialState& command) {
             Optional("snapshot", given.snapshot, kIndexArg).Named("N"),
             Optional("role", given, kStatedArg<&GivenServer::role, &Stated::role, kRoleArg>)
                 .Named("ROLE"),
+            Optional("next", given.next_index, kNextIndexArg),
             OptionalFlag("draw-only", command.draw_only)};
 }
 
@@ -463,22 +471,23 @@ constexpr CommandSpec kGivenCommand{
     .is_outside_model = true,
     .summary = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
-    .details = _(
-        "Fields, in any order: term N, vote S1|none, log [ENTRY ...], commit N, snapshot N (the "
-        "first N\nentries are committed and compacted), role "
-        "follower|precandidate|candidate|leader.\nOmitted terms and votes, also those of voters "
-        "without given, are filled in "
-        "to agree with all logs,\nas in the state editor. Other omitted fields are 0 or empty.\nA "
-        "leader's nextIndex is what it was at its election: the "
-        "first index of its own term, but beyond commit.\nENTRY: "
-        "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or just "
-        "3,\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to new)\n4:config{S1 "
-        "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
-        "If sessions can expire, a command also needs the index that registered its session: "
-        "1:x=1@C1/7@2.\n1:mov and 1:\"any text\" are labels, which the state machine ignores.\n"
-        "first N: the log begins at index N; the earlier entries count as committed no-ops of "
-        "term 1.\ndraw-only: the cluster is drawn but never run, so its state may be impossible: "
-        "a log may have\ndecreasing terms, or _ for a hole."),
+    .details =
+        _("Fields, in any order: term N, vote S1|none, log [ENTRY ...], commit N, snapshot N (the "
+          "first N\nentries are committed and compacted), role "
+          "follower|precandidate|candidate|leader.\nOmitted terms and votes, also those of voters "
+          "without given, are filled in "
+          "to agree with all logs,\nas in the state editor. Other omitted fields are 0 or empty.\n"
+          "next N: a leader's nextIndex for all followers (default: the "
+          "first index of its term, beyond commit).\nENTRY: "
+          "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop, 3 (only a "
+          "term),\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to "
+          "new)\n4:config{S1 "
+          "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
+          "If sessions can expire, a command also needs the index that registered its session: "
+          "1:x=1@C1/7@2.\n1:mov and 1:\"any text\" are labels, which the state machine ignores.\n"
+          "first N: the log begins at index N; the earlier entries count as committed, with "
+          "term 1.\ndraw-only: the cluster is drawn but never run, so its state may be impossible: "
+          "a log may have\ndecreasing terms, or _ for a hole."),
     .forms = {Form<GivenArguments>()},
 };
 

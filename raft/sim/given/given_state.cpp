@@ -48,6 +48,11 @@ LocalizedText WhyUnrepresentable(const GivenServer& given) {
         return FormatText(_("commit {commit} is beyond the last log index, {last}"),
                           {{"commit", given.commit}, {"last", given.last_index()}});
     }
+    if (given.next_index && given.role != Role::kLeader) return _("only a leader has a nextIndex");
+    if (given.next_index && (*given.next_index < 1 || *given.next_index > given.last_index() + 1)) {
+        return FormatText(_("nextIndex must be between 1 and {most}"),
+                          {{"most", given.last_index() + 1}});
+    }
     if (given.term > kNumberMax) return _("the term is too large");
     return {};
 }

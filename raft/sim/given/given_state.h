@@ -35,7 +35,7 @@ struct GivenServer {
     Index commit = 0;
     Index snapshot = 0;  // Entries up to this index are committed and compacted; 0 for none.
     Role role = Role::kFollower;
-    Index first_index = 1;  // The entries before this index count as committed no-ops of term 1.
+    Index first_index = 1;  // The entries before this index count as committed entries of term 1.
     // The fields that were written out although they have their default values. `reconstruct`
     // treats a field with its default value as a constraint only if it is marked here.
     struct StatedDefaults {
@@ -47,6 +47,8 @@ struct GivenServer {
         bool operator==(const StatedDefaults&) const = default;
     };
     StatedDefaults stated{};
+    std::optional<Index> next_index{};  // A leader's nextIndex for every follower.
+    bool is_down = false;               // Only in a table of logs; a script uses `crash` instead.
 
     [[nodiscard]] bool has_term() const { return term != 0 || stated.term; }
     [[nodiscard]] bool has_vote() const { return vote.has_value() || stated.vote; }

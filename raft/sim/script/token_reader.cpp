@@ -900,9 +900,7 @@ static Term ReadEntryTerm(TokenReader& reader) {
 }
 
 Entry ReadEntryAfterTerm(TokenReader& reader, Term term) {
-    Payload payload = ReadContent(reader);
-    if (std::holds_alternative<Noop>(payload)) return {term, nullptr};
-    return {term, std::make_shared<const Payload>(std::move(payload))};
+    return {term, std::make_shared<const Payload>(ReadContent(reader))};
 }
 
 std::vector<Entry> ReadEntries(TokenReader& reader, bool allows_holes) {
@@ -917,7 +915,6 @@ std::vector<Entry> ReadEntries(TokenReader& reader, bool allows_holes) {
             entries.emplace_back();
         } else {
             const Term term = ReadEntryTerm(reader);
-            // A bare term is a no-op, so that a log printed as terms can be parsed.
             entries.push_back(reader.TakeAdjacent(':') ? ReadEntryAfterTerm(reader, term)
                                                        : Entry{term});
         }

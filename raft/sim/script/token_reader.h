@@ -244,7 +244,7 @@ Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty = false);
 
 // Reads the "x=1" of "1:x=1", after the caller has consumed the term and the colon.
 Entry ReadEntryAfterTerm(TokenReader& reader, Term term);
-// Reads "[1:x=1 2:noop]". A bare term is a no-op entry. With `allows_holes`, "_" is a hole; see
+// Reads "[1:x=1 2:noop 2]", whose last entry is bare. With `allows_holes`, "_" is a hole; see
 // `IsHole`.
 std::vector<Entry> ReadEntries(TokenReader& reader, bool allows_holes = false);
 

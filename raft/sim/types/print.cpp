@@ -133,6 +133,7 @@ std::string PrintOperation(const Operation& operation) {
 }
 
 std::string PrintEntryContent(const Entry& entry) {
+    if (entry.is_bare()) return "?";
     if (const Configuration* configuration = entry.configuration()) {
         return "config" + PrintConfiguration(*configuration);
     }
@@ -160,6 +161,7 @@ std::string PrintEntryContent(const Operation& operation) {
 
 std::string PrintEntry(const Entry& entry) {
     if (IsHole(entry)) return "_";
+    if (entry.is_bare()) return std::to_string(entry.term);
     return std::to_string(entry.term) + ":" + PrintEntryContent(entry);
 }
 

@@ -19,6 +19,14 @@ namespace {
 
 using KeyTable = std::span<const sim::GivenServer>;
 
+std::vector<NodeId> ServersDownIn(KeyTable table) {
+    std::vector<NodeId> down;
+    for (const sim::GivenServer& given : table) {
+        if (given.is_down) down.push_back(given.server);
+    }
+    return down;
+}
+
 // ---- Elections ----
 
 LocalizedText DescribeCandidacy(const Candidacy& candidacy, const std::vector<NodeId>& equals,
@@ -26,14 +34,18 @@ LocalizedText DescribeCandidacy(const Candidacy& candidacy, const std::vector<No
     const LocalizedText servers = FormatText(
         last.index == 0 ? _("{servers} (empty log)") : _("{servers} (term {term}, index {index})"),
         {{"servers", explain::NamesOfServers(equals)}, {"term", last.term}, {"index", last.index}});
-    return FormatText(
-        candidacy.refusers.empty() ? _("{servers} can win: no server would refuse.")
-        : candidacy.wins()
-            ? _("{servers} can win: {voters} would vote yes, and {refusers} would refuse.")
-            : _("{servers} cannot win: only {voters} would vote yes, and {refusers} would refuse."),
-        {{"servers", servers},
-         {"voters", explain::NamesOfServers(candidacy.voters)},
-         {"refusers", explain::NamesOfServers(candidacy.refusers)}});
+    const MsgId victory =
+        candidacy.refusers.empty()
+            ? _("{servers} can win: no server would refuse.")
+            : _("{servers} can win: {voters} would vote yes, and {refusers} would refuse.");
+    const MsgId defeat =
+        candidacy.refusers.empty()
+            ? _("{servers} cannot win: only {voters} would vote yes.")
+            : _("{servers} cannot win: only {voters} would vote yes, and {refusers} would refuse.");
+    return FormatText(candidacy.wins ? victory : defeat,
+                      {{"servers", servers},
+                       {"voters", explain::NamesOfServers(candidacy.voters)},
+                       {"refusers", explain::NamesOfServers(candidacy.refusers)}});
 }
 
 // ---- Entries ----
@@ -182,11 +194,11 @@ LocalizedText DescribeRun(KeyTable table, const Takeover& takeover, const EntryO
     const bool appends = first.parts[*first.leader].length.has_value();
     const MsgId sentence =
         takeover.terms.size() == 1
-            ? (goes_on ? _("{server} is the leader.") : _("{server} can win now."))
+            ? (goes_on ? _("{server} is the leader.") : _("{server} can win the next election."))
         : goes_on && appends
             ? _("{leader} can still append as the leader of term {term}. After that, {server} can "
                 "come to win.")
-            : _("{server} cannot win now, but can once a leader has made other logs less "
+            : _("{server} cannot win yet, but can once a leader has made other logs less "
                 "up-to-date by "
                 "repairing them in part.");
     return sim::JoinSentences(
@@ -263,7 +275,9 @@ LocalizedText ListOfEntries(const std::vector<EntryId>& entries) {
 
 ElectionKey AnswerElections(KeyTable table) {
     std::map<EntryId, std::vector<NodeId>, std::greater<>> by_last_entry;
-    for (const sim::GivenServer& given : table) by_last_entry[given.last()].push_back(given.server);
+    for (const sim::GivenServer& given : table) {
+        if (!given.is_down) by_last_entry[given.last()].push_back(given.server);
+    }
     ElectionKey key;
     key.paragraphs.push_back(FormatText(
         _("Votes needed in a new term: {n} of {all}. The logs are ordered by their last entry, the "
@@ -271,13 +285,22 @@ ElectionKey AnswerElections(KeyTable table) {
         {{"n", table.size() / 2 + 1}, {"all", table.size()}}));
     for (const auto& [last, equals] : by_last_entry) {
         Candidacy candidacy;
-        for (const sim::GivenServer& voter : table)
+        for (const sim::GivenServer& voter : table) {
+            if (voter.is_down) continue;
             (voter.last() <= last ? candidacy.voters : candidacy.refusers).push_back(voter.server);
+        }
+        candidacy.wins = candidacy.voters.size() > table.size() / 2;
         key.paragraphs.push_back(DescribeCandidacy(candidacy, equals, last));
         for (const NodeId server : equals) {
             candidacy.candidate = server;
             key.candidacies.push_back(candidacy);
         }
+    }
+    const std::vector<NodeId> down = ServersDownIn(table);
+    for (const NodeId server : down) key.candidacies.push_back({server});
+    if (!down.empty()) {
+        key.paragraphs.push_back(FormatText(_("{servers} (down) can neither vote nor win."),
+                                            {{"servers", explain::NamesOfServers(down)}}));
     }
     return key;
 }
@@ -294,6 +317,11 @@ EntryKey AnswerEntries(KeyTable table, KeyTable history_end, std::span<const std
         }
     }
     if (key.fates.empty()) return {.paragraphs = {_("The table has no entries.")}};
+    if (const std::vector<NodeId> down = ServersDownIn(table); !down.empty()) {
+        key.paragraphs.push_back(
+            FormatText(_("A crash keeps the log, so what follows assumes a restart of {servers}."),
+                       {{"servers", explain::NamesOfServers(down)}}));
+    }
     AddRuns(complete, names, key);
     if (const auto safe = EntriesWith(key, EntryFate::kSafe); !safe.empty()) {
         key.paragraphs.push_back(sim::JoinSentences(

@@ -20,14 +20,15 @@ inline constexpr MsgId kEntryQuestion = _("Which entries are safe, open or doome
 // What happens if a server asks all others for their votes, in a term that is new to them.
 struct Candidacy {
     NodeId candidate{};
+    // A server that is down is in neither list. If the candidate is down, both are empty.
     std::vector<NodeId> voters{};  // Including the candidate.
     std::vector<NodeId> refusers{};
-
-    [[nodiscard]] bool wins() const { return voters.size() > refusers.size(); }
+    bool wins = false;
 };
 
 struct ElectionKey {
-    std::vector<Candidacy> candidacies{};  // For each server, the most up-to-date first.
+    // For each server: the most up-to-date first, and those that are down last.
+    std::vector<Candidacy> candidacies{};
     std::vector<LocalizedText> paragraphs{};
 };
 

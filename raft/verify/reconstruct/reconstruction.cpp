@@ -257,7 +257,9 @@ TableOrigin OriginOf(const sim::Cluster& cluster) {
         std::ranges::any_of(cluster.servers(), has_damage))
         return TableOrigin::kLostDiskData;
     if (IsChangingMembership(cluster)) return TableOrigin::kMembershipChange;
-    return cluster.simulation().has_begun ? TableOrigin::kRunningCluster : TableOrigin::kEntered;
+    const sim::Simulation& sim = cluster.simulation();
+    return sim.has_begun && sim.given_servers.empty() ? TableOrigin::kRunningCluster
+                                                      : TableOrigin::kEntered;
 }
 
 Reconstruction::Reconstruction(std::vector<sim::GivenServer> goal, std::vector<std::string> names,
@@ -457,7 +459,7 @@ LocalizedText Reconstruction::caveat() const {
             if (elections_.paragraphs.empty()) break;
             return _(
                 "These answers are for the table alone. They ignore the cluster's messages in "
-                "flight, its settings, and which of its servers are down or cut off.");
+                "flight, its settings, and which of its servers are paused or cut off.");
         case TableOrigin::kInjectedBug:
             return does_not_apply(_("it has an injected bug"));
         case TableOrigin::kLostDiskData:

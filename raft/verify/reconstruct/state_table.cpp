@@ -57,28 +57,23 @@ Entry ParseTableEntry(std::string_view word, std::uint32_t server_count, Localiz
     return {};
 }
 
-// Gives each bare term the command of an entry with the same index and term, or else no label.
-void FillInCommands(const StateTable& table, ParsedTable& parsed) {
+// Gives each bare entry the command of an entry with the same index and term, if there is one.
+void FillInCommands(ParsedTable& parsed) {
     std::map<EntryId, Entry> explicit_entries;
-    std::vector<std::pair<EntryId, Entry*>> term_only_entries;
-    for (std::size_t row = 0; row < table.rows.size(); ++row) {
-        const std::vector<std::string> words = SplitEntries(table.rows[row][TableColumn::kLog]);
-        std::vector<Entry>& log = parsed.servers[row].log;
-        for (std::size_t i = 0; i < log.size(); ++i) {
-            if (sim::IsHole(log[i])) continue;
-            const EntryId id{log[i].term, i};
-            if (words[i].find(':') == std::string::npos) {
-                term_only_entries.emplace_back(id, &log[i]);
-            } else {
-                explicit_entries.emplace(id, log[i]);
-            }
+    for (const sim::GivenServer& given : parsed.servers) {
+        for (std::size_t i = 0; i < given.log.size(); ++i) {
+            const Entry& entry = given.log[i];
+            if (!entry.is_bare()) explicit_entries.emplace(EntryId{entry.term, i}, entry);
         }
     }
     parsed.has_only_terms = parsed.has_only_terms && explicit_entries.empty();
-    if (parsed.has_only_terms) return;  // The script then hides all commands.
-    for (const auto& [id, entry] : term_only_entries)
-        *entry =
-            explicit_entries.contains(id) ? explicit_entries.at(id) : LabeledEntry(id.term, "");
+    for (sim::GivenServer& given : parsed.servers) {
+        for (std::size_t i = 0; i < given.log.size(); ++i) {
+            const auto same = explicit_entries.find({given.log[i].term, i});
+            if (given.log[i].is_bare() && same != explicit_entries.end())
+                given.log[i] = same->second;
+        }
+    }
 }
 
 // ---- Names, numbers and votes ----
@@ -215,6 +210,7 @@ ParsedTable ParseTable(const StateTable& table) {
             return ReadTableNumber(cells[column], min, max, {row, column}, parsed.errors);
         };
         given.role = cells.role;
+        given.is_down = cells.is_down;
         given.log = ParseLogCell(table, row, parsed.errors);
         // Blanks at the end of a row are not holes.
         const auto is_error_in_row = [&](const TableError& error) { return error.row == row; };
@@ -233,7 +229,7 @@ ParsedTable ParseTable(const StateTable& table) {
                         is_typed(TableColumn::kCommit), term.has_value()};
         if (term || given.vote || given.role != Role::kFollower) parsed.has_only_terms = false;
     }
-    FillInCommands(table, parsed);
+    FillInCommands(parsed);
     parsed.entered = parsed.servers;
     for (sim::GivenServer& entered : parsed.entered) {
         if (!entered.stated.commit) entered.commit = 0;
@@ -268,25 +264,24 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, bool has_extensi
 std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
     const bool has_extensions = optimized && parsed.broken_rules.empty();
     std::string script = ScriptHeadOfTable(parsed, has_extensions);
-    std::string timeout_lines;
+    std::string action_lines;
     for (sim::GivenServer given : parsed.servers) {
         // A given candidate would never send its vote requests.
         if (given.role == Role::kCandidate && parsed.broken_rules.empty()) {
             given.role = Role::kFollower;
             given.term -= 1;
             given.vote.reset();
-            timeout_lines += "timeout " + PrintServer(given.server) + "\n";
+            action_lines += "timeout " + PrintServer(given.server) + "\n";
         }
+        if (given.is_down && parsed.broken_rules.empty())
+            action_lines += "crash " + PrintServer(given.server) + "\n";
         script += sim::Print(sim::SetInitialState{given, !parsed.broken_rules.empty()}) + "\n";
     }
-    return script + timeout_lines;
+    return script + action_lines;
 }
 
 static std::string EntriesText(std::span<const Entry> entries) {
-    return Join(entries, " ", [](const Entry& entry) {
-        const bool is_term_only = entry.is_noop() && !sim::IsHole(entry);
-        return is_term_only ? std::to_string(entry.term) : sim::PrintEntryWithClient(entry);
-    });
+    return Join(entries, " ", sim::PrintEntryWithClient);
 }
 
 static std::vector<Entry> StoredEntries(const Log& log) {
@@ -308,6 +303,10 @@ std::vector<sim::GivenServer> StatesOf(const sim::Cluster& cluster) {
             const auto given =
                 std::ranges::find(given_servers, server.id(), &sim::GivenServer::server);
             states.push_back(given == given_servers.end() ? sim::GivenServer{server.id()} : *given);
+            sim::GivenServer& state = states.back();
+            state.next_index.reset();
+            state.is_down = !server.up();
+            if (state.is_down) state.role = Role::kFollower;
             continue;
         }
         states.push_back({.server = server.id(),
@@ -318,7 +317,8 @@ std::vector<sim::GivenServer> StatesOf(const sim::Cluster& cluster) {
                           .snapshot = base_index > cluster.omitted_entry_count() ? base_index : 0,
                           .role = node.role(),
                           .first_index = base_index + 1,
-                          .stated = {true, true, true, true}});
+                          .stated = {true, true, true, true},
+                          .is_down = !server.up()});
         if (sim::GivenServer& state = states.back(); state.snapshot > 0) {
             state.log.insert(state.log.begin(), Entry{node.log().base().term});
             state.first_index = base_index;
@@ -338,18 +338,14 @@ std::optional<StateTable> TableOf(const sim::Cluster& cluster,
         if (given.first_index != first_index || given.snapshot >= first_index ||
             given.log.size() > kTableEntriesMax)
             return std::nullopt;
-        // The editor gives a bare term an empty label.
-        std::string entries = EntriesText(given.log) + " ";
-        for (std::size_t at = 0; (at = entries.find(":\"\" ", at)) != std::string::npos;)
-            entries.erase(at, 3);
-        entries.pop_back();
         const bool names_vote = given.vote && Number(*given.vote) <= names.size();
         const std::string vote = names_vote ? names[Number(*given.vote) - 1] : "-";
         table.rows.push_back(
-            {{names[Number(given.server) - 1], entries,
+            {{names[Number(given.server) - 1], EntriesText(given.log),
               given.has_term() ? std::to_string(given.term) : "", given.has_vote() ? vote : "",
               given.has_commit() ? std::to_string(std::max(given.commit, first_index - 1)) : ""},
-             given.role == Role::kPreCandidate ? Role::kFollower : given.role});
+             given.role == Role::kPreCandidate ? Role::kFollower : given.role,
+             given.is_down});
     }
     return table;
 }

@@ -26,6 +26,7 @@ constexpr std::size_t kTableColumnCount = 5;
 struct TableRow {
     std::array<std::string, kTableColumnCount> cells{};
     Role role = Role::kFollower;
+    bool is_down = false;  // It is then a follower.
 
     [[nodiscard]] std::string& operator[](TableColumn column) {
         return cells.at(static_cast<std::size_t>(column));
@@ -75,13 +76,13 @@ struct ParsedTable {
 
 // Returns the text of a log cell: "1 1:mov 2:x=1".
 [[nodiscard]] std::string LogCellText(const Log& log);
-// Parses the log cell of `row`, in which a bare term is a no-op, and appends to `errors`.
+// Parses the log cell of `row`, and appends to `errors`.
 [[nodiscard]] std::vector<Entry> ParseLogCell(const StateTable& table, std::size_t row,
                                               std::vector<TableError>& errors);
 
-// Returns one state for each server: the `given` one if the run has not begun and there is any, or
-// else its current state, with every field stated. A log then begins with the last entry of its
-// snapshot, of which only the term is known.
+// Returns one state for each server: the `given` one if there is any and only crashes have
+// followed, or else its current state, with every field stated. A log then begins with the last
+// entry of its snapshot, of which only the term is known.
 [[nodiscard]] std::vector<sim::GivenServer> StatesOf(const sim::Cluster& cluster);
 
 // Returns the table of `StatesOf(cluster)`, in which omitted fields are blank, or nullopt if a

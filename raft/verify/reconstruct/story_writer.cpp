@@ -114,9 +114,14 @@ class StoryWriter {
               "log changes only as the captions say. Other entries that are sent get lost."));
         Play(history);
         ResetVolatileState();
-        Tell(_("The cluster is now in the given state."));
         if (!ShowsGoal(cluster_, goal_)) return std::nullopt;
         story_.end = verify::StatesOf(cluster_);
+        for (const GivenServer& given : goal_) {
+            if (!given.is_down) continue;
+            Do("crash " + PrintServer(given.server));
+            Tell(_("{server} crashes."), {{"server", PrintServer(given.server)}});
+        }
+        Tell(_("The cluster is now in the given state."));
         return End();
     }
 

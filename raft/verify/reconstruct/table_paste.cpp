@@ -95,10 +95,13 @@ TableRow RowOfWords(const std::string& name, std::span<const std::string> words)
             column = *next_column;
         } else if (const auto role = RoleOfWord(word); role && !follows_label) {
             row.role = *role;
+        } else if (IsLabel(word, _("Crashed")) || EqualsIgnoreCase(word, "down")) {
+            row.is_down = true;
         } else {
             cell += (cell.empty() ? "" : " ") + word;
         }
     }
+    if (row.is_down) row.role = Role::kFollower;
     return row;
 }
 

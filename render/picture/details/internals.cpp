@@ -716,7 +716,7 @@ class InternalsServer {
         return fits;
     }
     static std::string EntryText(Index index, const raft::Entry& entry) {
-        return Text(index) + ": " + raft::sim::PrintEntryContent(entry);
+        return Text(index) + (entry.is_bare() ? "" : ": " + raft::sim::PrintEntryContent(entry));
     }
     // Shows only type and receiver, since the body is gone once the message is sent.
     [[nodiscard]] std::string MessageText(const raft::Message& message) const {

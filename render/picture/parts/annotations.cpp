@@ -55,9 +55,6 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
             server_count = cluster->initial_membership.server_count();
         } else if (const auto* given = command.As<raft::sim::SetInitialState>()) {
             settings.given_log_length = std::max(settings.given_log_length, given->log.size());
-            // The command does not tell [1 2] from [1:noop 2:noop].
-            if (line->text.find(':') != std::string::npos) continue;
-            for (const raft::Entry& entry : given->log) settings.bare_terms.push_back(entry.term);
         } else if (const auto* trace = command.As<raft::sim::BeginTrace>()) {
             server_count = raft::sim::kServersMax;
             names = std::vector<raft::LocalizedText>(trace->server_names.begin(),
@@ -77,7 +74,6 @@ FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language 
     }
     settings.server_names = raft::sim::ServerNamesIn(language, names, server_count);
     std::ranges::sort(settings.hidden_servers);
-    std::ranges::sort(settings.bare_terms);
     if (!shows_footnotes) settings.footnotes.clear();
     return settings;
 }
@@ -133,8 +129,7 @@ static std::string EntryListText(const raft::Entries& entries, bool with_command
             text += "…, ";
             i = entries.size() - 1;
         }
-        text += std::to_string(entries[i].term);
-        if (with_commands) text += ":" + raft::sim::PrintEntryContent(entries[i]);
+        text += with_commands ? raft::sim::PrintEntry(entries[i]) : std::to_string(entries[i].term);
     }
     return "[" + text + "]";
 }

@@ -26,8 +26,6 @@ struct FigureSettings {
     // The length of the longest log that the latest cluster starts with. A layout that depends on
     // this, and not on the current logs, stays the same throughout an example.
     std::size_t given_log_length = 0;
-    // The terms of initial entries given without commands, which are stored as no-ops. Sorted.
-    std::vector<raft::Term> bare_terms{};
 };
 
 // Collects the settings that are in force after the first `line_count` lines of `script`. Where

@@ -434,14 +434,12 @@ std::string SerialSuffix(const View& view, std::uint64_t serial) {
 
 EntryCell CellOf(const View& view, const raft::Entry& entry) {
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
-    const bool is_bare = entry.is_noop() && view.Shows(raft::sim::ScreenPart::kTerms) &&
-                         std::ranges::binary_search(SettingsOf(view).bare_terms, entry.term);
     EntryCell cell{.term = entry.term,
                    .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
                    .has_outline = !HidesCommitment(view) && !view.style.labels_in_place};
     if (const raft::Configuration* const configuration = entry.configuration()) {
         NameConfiguration(view, *configuration, !configuration->learners.empty(), cell);
-    } else if (!is_bare) {
+    } else if (!entry.is_bare()) {
         cell.label = Label(entry, view.translator) + SerialSuffix(view, serial);
     }
     if (entry.open_session() != nullptr)

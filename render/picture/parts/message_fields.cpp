@@ -13,12 +13,17 @@ namespace render::views {
 
 namespace {
 
-// Returns the first commands, and how many others there are: "x=1, y=2, +2".
+// Returns the first commands, and how many others there are: "x=1, y=2, +2". A bare entry is
+// named by its term: "t2".
 std::string FirstCommandsText(const raft::Entries& entries) {
     constexpr std::size_t kListedMax = 2;
     std::string text;
-    for (std::size_t i = 0; i < std::min(entries.size(), kListedMax); ++i)
-        text += (i > 0 ? ", " : "") + Abbreviated(raft::sim::PrintEntryContent(entries[i]));
+    for (std::size_t i = 0; i < std::min(entries.size(), kListedMax); ++i) {
+        const raft::Entry& entry = entries[i];
+        text += i > 0 ? ", " : "";
+        text += entry.is_bare() ? "t" + std::to_string(entry.term)
+                                : Abbreviated(raft::sim::PrintEntryContent(entry));
+    }
     if (entries.size() > kListedMax) text += ", +" + std::to_string(entries.size() - kListedMax);
     return text;
 }

@@ -147,7 +147,8 @@ MessageSelector ValueGenerator::Selector() {
 std::vector<LogItem> ValueGenerator::LogItems() {
     std::vector<LogItem> items;
     for (const Entry& entry : Entries()) {
-        items.push_back({entry.term, Maybe() ? std::optional(entry) : std::nullopt});
+        items.push_back(
+            {entry.term, Maybe() && !entry.is_bare() ? std::optional(entry) : std::nullopt});
     }
     return items;
 }
@@ -183,6 +184,7 @@ sim::Predicate ValueGenerator::AnyPredicate() {
         case Predicate::Kind::kHolds: {
             if (predicate.kind == Predicate::Kind::kHolds && Maybe()) predicate.server = Server();
             Entry entry = LogEntry();
+            while (entry.is_bare()) entry = LogEntry();  // These conditions name a content.
             if (Maybe()) entry.term = 0;
             predicate.log = {{entry.term, entry}};
             break;

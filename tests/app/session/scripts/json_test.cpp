@@ -133,6 +133,9 @@ TEST_CASE("json: every type of message has its own fields beside the common ones
 
 TEST_CASE("json: an entry says its kind and what it carries") {
     CHECK(ToJsonLine(session::EntryJson(3, {2, nullptr})) ==
+          R"({"index":3,"term":2,"kind":"unknown"})");
+    CHECK(ToJsonLine(
+              session::EntryJson(3, {2, std::make_shared<const raft::Payload>(raft::Noop{})})) ==
           R"({"index":3,"term":2,"kind":"noop"})");
     const auto config = std::make_shared<const raft::Payload>(
         raft::Configuration{{raft::NodeId{1}}, {}, {raft::NodeId{2}}});

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "raft/base/random.h"
+#include "raft/base/text.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/verify/reconstruct/reconstruction.h"
 #include "raft/verify/reconstruct/state_table.h"
@@ -426,18 +427,60 @@ TEST_CASE("answer key: question 2 of Ongaro's quiz gets the published answer") {
     CheckRuns(Given(kQuizTable), job.entries());
     std::vector<std::pair<NodeId, bool>> order;
     for (const verify::Candidacy& candidacy : job.elections().candidacies)
-        order.emplace_back(candidacy.candidate, candidacy.wins());
+        order.emplace_back(candidacy.candidate, candidacy.wins);
     CHECK(order ==
           decltype(order){{kS1, true}, {kS2, true}, {kS5, true}, {kS3, false}, {kS4, false}});
     CHECK(job.elections().candidacies[2].voters == std::vector{kS3, kS4, kS5});
     CHECK(job.elections().candidacies[2].refusers == std::vector{kS1, kS2});
     const std::string report = job.Report(Language::kEnglish);
     CHECK(Contains(report,
-                   "S2 can win now. If it replicates a new entry to all servers, it commits entry "
+                   "S2 can win the next election. If it replicates a new entry to all servers, it "
+                   "commits entry "
                    "3 (term 1) and entry 4 (term 3), and overwrites every copy of entries 3 to 6 "
                    "(term 2) and entry 7 (term 4)."));
     CHECK(Contains(report, "not the same as known to be committed"));
     for (const LocalizedText& paragraph : job.entries().paragraphs) CheckChinese(paragraph);
+}
+
+TEST_CASE("answer key: a server can win exactly if it does when it campaigns, whichever are down") {
+    const std::vector<std::string> logs{"1 1", "1 1", "1", "1", "1"};
+    for (unsigned long down = 0; down < 32; ++down) {
+        verify::StateTable table;
+        for (std::size_t row = 0; row < logs.size(); ++row) {
+            table.rows[row][verify::TableColumn::kLog] = logs[row];
+            table.rows[row].is_down = std::bitset<5>(down)[row];
+        }
+        const verify::ParsedTable parsed = verify::ParseTable(table);
+        const std::string script = verify::ScriptOfTable(parsed);
+        CAPTURE(script);
+        Cluster cluster;
+        DoAll(cluster, ReplaceAll(script.substr(script.find("cluster ")), "\n", "; "));
+        const auto typed = verify::AnswerElections(parsed.entered).candidacies;
+        const auto loaded = Reconstruction(cluster).elections().candidacies;
+        REQUIRE(typed.size() == logs.size());
+        for (std::size_t i = 0; i < typed.size(); ++i) {
+            Cluster trial = cluster;
+            const NodeId candidate = typed[i].candidate;
+            if (trial.server(candidate).up())
+                Do(trial, {"hold timers", "timeout " + PrintServer(candidate), "run 100ms"});
+            CHECK(typed[i].wins == (trial.server(candidate).node().role() == Role::kLeader));
+            CHECK(loaded.at(i).wins == typed[i].wins);
+        }
+    }
+}
+
+TEST_CASE("answer key: it names the servers that are down, and its history crashes them") {
+    Cluster cluster;
+    Do(cluster, {"given S1 log [1 1]", "given S2 log [1 1]", "given S3 log [1]", "given S4 log [1]",
+                 "given S5 log [1]", "crash S1", "crash S5"});
+    const std::string report = ReportOf(Reconstruction(cluster));
+    CHECK(Contains(report, "Reachable"));
+    CHECK(Contains(report, "S3 and S4 (term 1, index 1) cannot win"));
+    CHECK(Contains(report, "S1 and S5 (down) can neither vote nor win."));
+    CHECK(Contains(report, "what follows assumes a restart of S1 and S5."));
+    CHECK(Contains(report, "\ncrash S1\ncrash S5\n"));
+    Do(cluster, {"run 1ms"});
+    CHECK(verify::OriginOf(cluster) == verify::TableOrigin::kRunningCluster);
 }
 
 TEST_CASE(

@@ -79,6 +79,16 @@ TEST_CASE("paste: a table that was copied with its answer key") {
     CHECK_FALSE(HasSubstring(verify::ReadPastedTable(english).message.english(), "left out"));
 }
 
+TEST_CASE("paste: a row can be marked as down") {
+    const auto rows = verify::ReadPastedTable("leader 1 down\nS2: [1], Crashed\nS3 1 已崩溃\nS4 1")
+                          .table.value()
+                          .rows;
+    for (std::size_t row = 0; row < 4; ++row) {
+        CHECK(rows.at(row).is_down == (row < 3));
+        CHECK(rows.at(row).role == Role::kFollower);
+    }
+}
+
 TEST_CASE("paste: a refusal names the line at fault and the reason") {
     CheckRefused("1 1 2\n1 1", "line 1, “1 1 2”", "name of a server");
     CheckRefused("S1 1\n1:add 2", "line 2, “1:add 2”", "name of a server");

@@ -513,7 +513,7 @@ TEST_CASE("logs: the view scrolls back to a consistency check") {
         "given S1 term 3 vote S1 role leader log [1:old=1";
     for (int i = 0; i < 40; ++i) script += " 3:y=1";
     screen.ui.reduced_motion = true;
-    screen.Play(script + "]\ncrash S3\n" + kSend);
+    screen.Play(script + "] next 42\ncrash S3\n" + kSend);
     CHECK_FALSE(DrawnLogs(screen).canvas.HasText("old=1"));
     screen.Play("run until S1 next S2 2\n" + kRetry);
     CHECK(DrawnLogs(screen).canvas.HasText("old=1"));
