@@ -431,8 +431,9 @@ class TimelineStrip {
                               theme_.font_size.tiny,
                               branch.empty() ? FontKind::kRegular : FontKind::kSemiBold};
         const float y = track_.min.y - 13 * theme_.scale;
-        canvas_.Line({x, y + style.size / 2}, {x, track_.min.y},
-                     {theme_.text_muted, theme_.thin_stroke});
+        const Stroke tick{theme_.text_muted, theme_.thin_stroke};
+        // Without a label of its own, the tick stays short, clear of its neighbor's label.
+        canvas_.Line({x, track_.min.y - 3 * theme_.scale}, {x, track_.min.y}, tick);
         if (x > label_right_limit) return label_right_limit;
         std::string text = LabelOfLastAction(view_, actions);
         while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
@@ -445,6 +446,7 @@ class TimelineStrip {
             std::max(std::min(x - theme_.spacing.tight, label_right_limit - width), area_.min.x);
         const bool covers_sign = violation_sign_.Overlaps({{left, y}, {left + width, y + 1}});
         if (covers_sign || left + width > label_right_limit + 1) return label_right_limit;
+        canvas_.Line({x, y + style.size / 2}, {x, track_.min.y}, tick);
         canvas_.Text({left, y}, text, style);
         return left - theme_.spacing.medium;
     }

@@ -22,26 +22,7 @@ enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
 enum class Dialog : std::uint8_t;    // Defined in render/state/ui_state.h, like `UiState`.
 struct UiState;
 
-// A point in a run: an event, identified by `kind` and `number` (from 1) or `bookmark_name`, plus
-// `offset`.
-struct TimeSpec {
-    enum class Kind : std::uint8_t {
-        kTime,      // "300ms"
-        kElection,  // "election:2": the second term that has a candidate.
-        kTerm,      // "term:3": when the first server reaches term 3.
-        kCrash,     // "crash:1": the first crash.
-        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `bookmark_name`): all of
-                    // them.
-    };
-
-    raft::sim::Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
-    Kind kind = Kind::kTime;
-    std::uint64_t number = 0;
-    std::string bookmark_name{};
-
-    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
-    bool operator==(const TimeSpec&) const = default;
-};
+using raft::sim::TimeSpec;
 
 // An inclusive range.
 struct NumberRange {

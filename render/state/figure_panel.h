@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -112,6 +113,8 @@ struct FigurePanel {
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.
     std::vector<const raft::sim::Annotation*> annotations{};
+    // For a sequence diagram: the times of those that have a time range.
+    std::map<const raft::sim::Annotation*, raft::sim::Range> annotation_times{};
 
     // ---- Output ----
     std::vector<Anchor> anchors{};

@@ -228,6 +228,30 @@ std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& l
     return annotations;
 }
 
+using AnnotationTimes = decltype(views::FigurePanel::annotation_times);
+
+// Resolves the time ranges of the annotations of `shot`. Fails if an event does not occur.
+Result<AnnotationTimes> AnnotationTimesOf(const Shot& shot) {
+    AnnotationTimes times;
+    for (const auto* line : shot.annotations) {
+        const auto* const annotation = line->command.As<raft::sim::Annotation>();
+        if (!annotation->time_range) continue;
+        const session::LoadedScript& script = shot.run->script();
+        const auto from = TimeOf(script, annotation->time_range->from, session::Edge::kBeginning);
+        const auto to = TimeOf(script, annotation->time_range->to, session::Edge::kEnd);
+        if (from.ok() && to.ok() && from.value() <= to.value()) {
+            times[annotation] = {from.value(), to.value()};
+            continue;
+        }
+        const raft::LocalizedText why = !from.ok() ? from.error()
+                                        : !to.ok() ? to.error()
+                                                   : _("the time range ends before it begins");
+        return Error{raft::FormatText(_("line {line}: {sentence}"),
+                                      {{"line", line->line_number}, {"sentence", why}})};
+    }
+    return times;
+}
+
 // ---- Alt text ----
 
 // Returns " 1 1 4". A long log is folded, like its picture, into its last terms: " … 3×120 4×80".
@@ -780,10 +804,14 @@ class FigureLayout {
                             views::FigurePanel& panel) {
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
+        const bool is_diagram = view == views::ViewById("diagram");
+        const Result<AnnotationTimes> times =
+            is_diagram ? AnnotationTimesOf(shot) : AnnotationTimes();
+        if (!times.ok()) return Error{times.error()};
         // A caption covers the time since the previous panel. An annotation may be about any time.
         const bool continues =
-            view == views::ViewById("diagram") && !shot.caption.empty() &&
-            shot.earlier_cluster != nullptr && shot.earlier_cluster->now() < to &&
+            is_diagram && !shot.caption.empty() && shot.earlier_cluster != nullptr &&
+            shot.earlier_cluster->now() < to &&
             std::ranges::none_of(AnnotationsIn(shot.annotations), [](const auto* note) {
                 return note->time_range || note->targets.message_filter;
             });
@@ -808,9 +836,10 @@ class FigureLayout {
              height <= kHeightMax; height *= 1.2F) {
             panel = {.start_time = from,
                      .end_time = to,
-                     .has_explicit_start = range_.from.has_value(),
+                     .has_explicit_start = range_.from || (range_.to && is_diagram),
                      .shows_legend = drawing_slides_ || &shot == &shots_.front(),
-                     .log_columns = log_columns_};
+                     .log_columns = log_columns_,
+                     .annotation_times = times.value()};
             Drawing drawing =
                 RunView(shot, panel, views::DrawFunctionOf(view), {panel_width, height});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};

@@ -1,4 +1,4 @@
-// Parses time specifications and resolves them against the history of the whole script.
+// Resolves time specifications against the history of the whole script.
 
 #include "app/session/runs/time_spec.h"
 
@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "app/session/runs/run.h"
-#include "app/session/scripts/parse_values.h"
 #include "raft/sim/commands/figure_commands.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
@@ -146,32 +145,6 @@ void EndWithClusterOf(Run& run, const std::string& name) {
 }
 
 }  // namespace
-
-std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
-    using Kind = TimeSpec::Kind;
-    if (const auto time = ParseDuration(text)) return TimeSpec{*time};
-    if (text == "bookmarks") return TimeSpec{.kind = Kind::kBookmark};
-    const std::size_t colon = text.find(':');
-    if (colon == std::string::npos) return std::nullopt;
-    const std::string word = text.substr(0, colon);
-    std::string argument = text.substr(colon + 1);
-    raft::sim::Micros offset = 0;
-    if (const std::size_t sign = argument.find_last_of("+-"); sign != std::string::npos) {
-        if (const auto length = ParseDuration(argument.substr(sign + 1))) {
-            offset = argument[sign] == '-' ? -*length : *length;
-            argument.resize(sign);
-        }
-    }
-    if (word == "bookmark" && !argument.empty())
-        return TimeSpec{offset, Kind::kBookmark, 0, argument};
-    const std::uint64_t number = ParseExactNumber<std::uint64_t>(argument).value_or(0);
-    for (const auto& [name, kind] :
-         {std::pair("election", Kind::kElection), std::pair("term", Kind::kTerm),
-          std::pair("crash", Kind::kCrash)}) {
-        if (word == name && number > 0) return TimeSpec{offset, kind, number};
-    }
-    return std::nullopt;
-}
 
 AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
     AnnotationLines annotations;

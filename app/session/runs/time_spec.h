@@ -9,6 +9,7 @@
 #include "app/os/result.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/token_reader.h"
 #include "raft/sim/types/time.h"
 #include "render/picture/parts/annotations.h"
 #include "render/state/export_options.h"
@@ -18,10 +19,8 @@ namespace app::session {
 class Run;
 struct LoadedScript;
 
-using render::views::TimeSpec;
-
-// Parses one of the forms of `TimeSpec::Kind`. Returns nullopt for anything else.
-[[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
+using raft::sim::ParseTimeSpec;
+using raft::sim::TimeSpec;
 
 using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns

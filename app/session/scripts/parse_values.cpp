@@ -1,20 +1,10 @@
-// Parses durations, using the script parser, and number ranges.
+// Parses number ranges.
 
 #include "app/session/scripts/parse_values.h"
 
 #include <cstddef>
-#include <variant>
-
-#include "raft/sim/commands/time_commands.h"
 
 namespace app::session {
-
-std::optional<raft::sim::Micros> ParseDuration(const std::string& text) {
-    const auto parsed = raft::sim::ParseLine("run " + text);
-    const auto* command = parsed ? std::get_if<raft::sim::Command>(&*parsed) : nullptr;
-    const auto* run = command != nullptr ? command->As<raft::sim::RunFor>() : nullptr;
-    return run != nullptr ? std::optional(run->duration) : std::nullopt;
-}
 
 std::optional<NumberRange> ParseNumberRange(std::string_view text) {
     const std::size_t dots = text.find("..");

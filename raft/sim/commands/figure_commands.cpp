@@ -15,17 +15,41 @@ namespace raft::sim {
 
 // ---- note, arrow, box, brace, group ----
 
+// Reads a time or two, as in "100ms..250ms" or "crash:1..election:2".
+static Annotation::TimeRange ReadTimeRange(TokenReader& reader) {
+    const std::string_view rest = reader.line().substr(reader.Offset());
+    const std::string text(rest.substr(0, rest.find_first_of(" \t\"#")));
+    if (!HasSubstring(text, ":")) {
+        const Range range = ReadRange(reader);
+        return {{range.low}, {range.high}};
+    }
+    const std::size_t dots = text.find("..");
+    const std::optional<TimeSpec> from = ParseTimeSpec(text.substr(0, dots));
+    const std::optional<TimeSpec> to =
+        dots == std::string::npos ? from : ParseTimeSpec(text.substr(dots + 2));
+    const TimeSpec all_bookmarks{.kind = TimeSpec::Kind::kBookmark};
+    if (from && to && from != all_bookmarks && to != all_bookmarks && reader.TakeSymbol(text))
+        return {*from, *to};
+    reader.FailExpected(_("a time range like 100ms..250ms or crash:1..election:2"));
+    return {};
+}
+
+static std::string PrintTimeRange(const Annotation::TimeRange& range) {
+    const std::string from = PrintTimeSpec(range.from);
+    return range.from == range.to ? from : from + ".." + PrintTimeSpec(range.to);
+}
+
 // The fields `targets` and `time_range`.
 constexpr ArgumentType<Annotation> kAnnotatedArg{
     "THING ...",
     [](TokenReader& reader, Annotation& annotation) {
         kTargetsArg.read(reader, annotation.targets);
         if (!annotation.targets.servers.empty() && reader.TakeWord("at"))
-            annotation.time_range = ReadRange(reader);
+            annotation.time_range = ReadTimeRange(reader);
     },
     [](const Annotation& annotation) {
         const std::string targets = PrintScreenTargets(annotation.targets);
-        return annotation.time_range ? targets + " at " + PrintRange(*annotation.time_range)
+        return annotation.time_range ? targets + " at " + PrintTimeRange(*annotation.time_range)
                                      : targets;
     }};
 
@@ -102,7 +126,8 @@ static Arguments GroupArguments(Annotation& group) {
 constexpr MsgId kAnnotatedDetails =
     _("THING: servers, like S1 S3; entries or empty slots, like log S1 2 or log S1 2..5; messages, "
       "like\nAppendEntries S1 -> S3. In a sequence diagram, servers may be followed by a time or a "
-      "time range:\nS2 at 100ms..250ms.");
+      "time range:\nS2 at 100ms..250ms, or with events as for render --from, S2 at "
+      "crash:1..election:2.");
 
 constexpr CommandSpec kNoteCommand{
     .keyword = "note",
@@ -144,9 +169,9 @@ constexpr CommandSpec kBraceCommand{
     .effect = CommandEffect::kPageDetail,
     .summary = _("Adds a brace to the figure of the next bookmark or render."),
     .example = "brace log S3 1..4 \"committed entries\"",
-    .details =
-        _("THING: entries, like log S1 2..5, or a time range, like S2 at 100ms..250ms, for a "
-          "brace below them;\nservers, like S1 S2 S3, for a brace on their right."),
+    .details = _("THING: entries, like log S1 2..5, or a time range, like S2 at 100ms..250ms "
+                 "or\nS2 at crash:1..election:2, for a "
+                 "brace below them; servers, like S1 S2 S3, for a brace on their right."),
     .forms = {Form<BraceArguments>()},
 };
 

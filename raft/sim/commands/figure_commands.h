@@ -16,12 +16,19 @@ namespace raft::sim {
 // `render`, whichever comes first. In a script with pages, it annotates the next page.
 struct Annotation {
     enum class Kind : std::uint8_t { kNote, kArrow, kBox, kBrace, kGroup };
+    // From the beginning of `from` to the end of `to`; only an election has a duration.
+    struct TimeRange {
+        TimeSpec from{};
+        TimeSpec to{};
+
+        bool operator==(const TimeRange&) const = default;
+    };
 
     Kind kind = Kind::kNote;
     ScreenTargets targets{};
     // Narrows the servers in `targets` to this time range of a sequence diagram. Not for arrows
     // or groups.
-    std::optional<Range> time_range{};
+    std::optional<TimeRange> time_range{};
     // The targets of arrows. If empty, the arrows are the messages in flight that `targets`
     // matches.
     ScreenTargets arrow_targets{};

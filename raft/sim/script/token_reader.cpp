@@ -520,6 +520,37 @@ Range ReadRange(TokenReader& reader, Micros min) {
     return range;
 }
 
+std::optional<Micros> ParseDuration(const std::string& text) {
+    TokenReader reader(text, {});
+    const Micros duration = ReadDuration(reader);
+    reader.TakeEnd();
+    return reader.failed() ? std::nullopt : std::optional(duration);
+}
+
+std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
+    using Kind = TimeSpec::Kind;
+    if (const auto time = ParseDuration(text)) return TimeSpec{*time};
+    if (text == "bookmarks") return TimeSpec{.kind = Kind::kBookmark};
+    const std::size_t colon = text.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    const std::string word = text.substr(0, colon);
+    std::string argument = text.substr(colon + 1);
+    Micros offset = 0;
+    if (const std::size_t sign = argument.find_last_of("+-"); sign != std::string::npos) {
+        if (const auto length = ParseDuration(argument.substr(sign + 1))) {
+            offset = argument[sign] == '-' ? -*length : *length;
+            argument.resize(sign);
+        }
+    }
+    if (word == NameOf(Kind::kBookmark) && !argument.empty())
+        return TimeSpec{offset, Kind::kBookmark, 0, argument};
+    const std::uint64_t number = ParseExactNumber<std::uint64_t>(argument).value_or(0);
+    for (const Kind kind : {Kind::kElection, Kind::kTerm, Kind::kCrash}) {
+        if (word == NameOf(kind) && number > 0) return TimeSpec{offset, kind, number};
+    }
+    return std::nullopt;
+}
+
 PartsPerMillion ReadPercentage(TokenReader& reader) {
     constexpr PartsPerMillion kPercent = kRatioOne / 100;
     const std::size_t at = reader.Offset();

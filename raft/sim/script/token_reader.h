@@ -192,6 +192,10 @@ std::int64_t ReadSignedInteger(TokenReader& reader);
 Micros ReadDuration(TokenReader& reader, Micros min = 0, Micros max = kDurationMax);
 // Reads "150ms..300ms", or a single duration for both ends.
 Range ReadRange(TokenReader& reader, Micros min = 0);
+// Parses a whole text as a duration, such as "300ms". Returns nullopt if it is none.
+[[nodiscard]] std::optional<Micros> ParseDuration(const std::string& text);
+// Parses a whole text as one of the forms of `TimeSpec::Kind`. Returns nullopt for anything else.
+[[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
 // Reads "0.1%", up to 100%.
 PartsPerMillion ReadPercentage(TokenReader& reader);
 // Reads a decimal factor such as "1.5", in [kClockRateMin, kClockRateMax].

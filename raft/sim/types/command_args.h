@@ -1,4 +1,4 @@
-// Argument types of script commands: conditions, message filters, step units and screen targets.
+// Argument types of script commands: conditions, message filters, times and screen targets.
 #pragma once
 
 #include <cstdint>
@@ -146,6 +146,27 @@ enum class StepUnit : std::uint8_t {
     kTerm,     // A term change of a server.
     kViolation,
     kBookmark,
+};
+
+// A point in a run: an event, identified by `kind` and `number` (from 1) or `bookmark_name`, plus
+// `offset`.
+struct TimeSpec {
+    enum class Kind : std::uint8_t {
+        kTime,      // "300ms"
+        kElection,  // "election:2": the second term that has a candidate.
+        kTerm,      // "term:3": when the first server reaches term 3.
+        kCrash,     // "crash:1": the first crash.
+        kBookmark,  // "bookmark:split", on any branch. "bookmarks" (empty `bookmark_name`): all of
+                    // them.
+    };
+
+    Micros offset = 0;  // From the event ("election:2-10ms"); for `kTime`, from time 0.
+    Kind kind = Kind::kTime;
+    std::uint64_t number = 0;
+    std::string bookmark_name{};
+
+    [[nodiscard]] bool is_absolute() const { return kind == Kind::kTime; }
+    bool operator==(const TimeSpec&) const = default;
 };
 
 // Objects on the screen that a lesson points at or asks to click: servers, entries or messages.

@@ -65,6 +65,12 @@ constexpr EnumName<Predicate::RoleWord> kRoleWordNames[] = {
     {Predicate::RoleWord::kCrashed, "crashed"},
 };
 
+constexpr EnumName<TimeSpec::Kind> kTimeKindNames[] = {
+    {TimeSpec::Kind::kTime, "time"},         {TimeSpec::Kind::kElection, "election"},
+    {TimeSpec::Kind::kTerm, "term"},         {TimeSpec::Kind::kCrash, "crash"},
+    {TimeSpec::Kind::kBookmark, "bookmark"},
+};
+
 constexpr EnumName<ScreenPart> kScreenPartNames[] = {
     {ScreenPart::kRing, "ring"},         {ScreenPart::kLogs, "logs"},
     {ScreenPart::kClients, "clients"},   {ScreenPart::kTimers, "timers"},
@@ -108,6 +114,9 @@ NameTable<StepUnit> TableOf(EnumTag<StepUnit>) {
 }
 NameTable<Predicate::RoleWord> TableOf(EnumTag<Predicate::RoleWord>) {
     return CompleteTable<kRoleWordNames>();
+}
+NameTable<TimeSpec::Kind> TableOf(EnumTag<TimeSpec::Kind>) {
+    return CompleteTable<kTimeKindNames>();
 }
 NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>) {
     return CompleteTable<kScreenPartNames>();

@@ -35,6 +35,7 @@ using NameTable = std::span<const EnumName<Enum>>;
 [[nodiscard]] NameTable<DiskFault> TableOf(EnumTag<DiskFault>);
 [[nodiscard]] NameTable<StepUnit> TableOf(EnumTag<StepUnit>);
 [[nodiscard]] NameTable<Predicate::RoleWord> TableOf(EnumTag<Predicate::RoleWord>);
+[[nodiscard]] NameTable<TimeSpec::Kind> TableOf(EnumTag<TimeSpec::Kind>);
 [[nodiscard]] NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>);
 [[nodiscard]] NameTable<MessageSelector::Which> TableOf(EnumTag<MessageSelector::Which>);
 

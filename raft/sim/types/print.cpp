@@ -65,6 +65,15 @@ std::string PrintRange(const Range& range) {
     return PrintDuration(range.low) + ".." + PrintDuration(range.high);
 }
 
+std::string PrintTimeSpec(const TimeSpec& spec) {
+    if (spec.is_absolute()) return PrintDuration(spec.offset);
+    const bool is_bookmark = spec.kind == TimeSpec::Kind::kBookmark;
+    const std::string event = std::string(NameOf(spec.kind)) + ":" +
+                              (is_bookmark ? spec.bookmark_name : std::to_string(spec.number));
+    if (spec.offset == 0) return event;
+    return event + (spec.offset > 0 ? "+" : "") + PrintDuration(spec.offset);
+}
+
 std::string PrintPercent(PartsPerMillion fraction) {
     return PrintDecimal(fraction, kRatioOne / 100) + "%";
 }

@@ -15,6 +15,7 @@ namespace raft::sim {
 
 [[nodiscard]] std::string PrintDuration(Micros duration);          // "250us" "12.5ms" "2s"
 [[nodiscard]] std::string PrintRange(const Range& range);          // "150ms..300ms", or "20ms"
+[[nodiscard]] std::string PrintTimeSpec(const TimeSpec& spec);     // "20ms" "crash:1+5ms"
 [[nodiscard]] std::string PrintPercent(PartsPerMillion fraction);  // "5%"
 [[nodiscard]] std::string PrintRate(PartsPerMillion rate);         // "1.5"
 [[nodiscard]] std::string PrintSize(std::uint64_t bytes);          // "100B" "1.5MB"

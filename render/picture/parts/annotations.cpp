@@ -255,21 +255,14 @@ std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigureP
 }
 
 // Returns a rectangle for each server, message or range of consecutive entries in `targets`, or
-// none if the panel does not show them all. `time_range` narrows servers to a time range.
-std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel,
-                          const std::optional<raft::sim::Range>& time_range = {}) {
-    if (time_range && (!panel.time_axis_rect || time_range->low < panel.start_time ||
-                       time_range->high > panel.end_time))
-        return {};
+// none if the panel does not show them all.
+std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel) {
     std::vector<Rect> rects;
     ScreenTargets::EntryOf next_entry;
     for (const Anchor* anchor : AnchorsOf(targets, panel)) {
         const Rect& box = anchor->box;
         const auto& entries = anchor->target.entries;
-        if (time_range) {
-            rects.push_back({{panel.x_of_time(time_range->low), box.min.y},
-                             {panel.x_of_time(time_range->high), box.max.y}});
-        } else if (!entries.empty() && entries[0] == next_entry) {
+        if (!entries.empty() && entries[0] == next_entry) {
             rects.back() = Union(rects.back(), box);
         } else {
             rects.push_back(box);
@@ -279,9 +272,23 @@ std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel
     return rects;
 }
 
+// The same for the targets of `annotation`, narrowed to its time range if it has one.
+std::vector<Rect> RectsOf(const Annotation& annotation, const FigurePanel& panel) {
+    std::vector<Rect> rects = RectsOf(annotation.targets, panel);
+    if (!annotation.time_range) return rects;
+    if (!panel.time_axis_rect) return {};
+    const raft::sim::Range times = panel.annotation_times.at(&annotation);
+    if (times.low < panel.start_time || times.high > panel.end_time) return {};
+    for (Rect& rect : rects) {
+        rect.min.x = panel.x_of_time(times.low);
+        rect.max.x = panel.x_of_time(times.high);
+    }
+    return rects;
+}
+
 // Like `RectsOf`, but merges rectangles as long as that encloses nothing else of their kind.
 std::vector<Rect> GroupsOf(const Annotation& annotation, const FigurePanel& panel) {
-    std::vector<Rect> groups = RectsOf(annotation.targets, panel, annotation.time_range);
+    std::vector<Rect> groups = RectsOf(annotation, panel);
     const std::vector<const Anchor*> anchors = AnchorsOf(annotation.targets, panel);
     const std::set<const Anchor*> targets(anchors.begin(), anchors.end());
     std::vector<Rect> other_boxes;
@@ -450,8 +457,7 @@ std::vector<BraceBelow> LayOutBracesBelow(const UiContext& ui_context, Canvas& c
     for (const Annotation* annotation : panel.annotations) {
         if (annotation->kind != Annotation::Kind::kBrace || IsSideBrace(*annotation)) continue;
         const std::string text = AnnotationText(*annotation, panel, language);
-        for (const Rect& target_rect :
-             RectsOf(annotation->targets, panel, annotation->time_range)) {
+        for (const Rect& target_rect : RectsOf(*annotation, panel)) {
             float top = target_rect.max.y + 2;
             for (const Rect& background : panel.background_rects) {
                 // A brace goes below its row, but may lie on a band that spans several rows.
@@ -596,7 +602,7 @@ class Annotator {
         if (annotation.has_clients()) return DrawClientArrow(annotation, text);
         if (annotation.kind == Annotation::Kind::kArrow && annotation.arrow_targets.empty())
             return DrawMessages(*annotation.targets.message_filter, text, cluster);
-        std::vector<Rect> target_rects = RectsOf(annotation.targets, panel_, annotation.time_range);
+        std::vector<Rect> target_rects = RectsOf(annotation, panel_);
         const std::vector<Rect> destination_rects = RectsOf(annotation.arrow_targets, panel_);
         if (target_rects.empty() || destination_rects.empty() != annotation.arrow_targets.empty())
             return false;
@@ -607,8 +613,7 @@ class Annotator {
                 // A leader line alone would not show the extent of a range.
                 if (target_rects.size() < annotation.targets.entries.size() ||
                     (panel_.labels_in_place && !annotation.targets.entries.empty()) ||
-                    (annotation.time_range &&
-                     annotation.time_range->low < annotation.time_range->high))
+                    (annotation.time_range && target_rects.front().width() > 0))
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:

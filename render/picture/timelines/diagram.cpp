@@ -216,6 +216,8 @@ class Diagram {
         DrawLanes();
         DrawAxis();
         for (const Bar& bar : bars_) DrawBar(bar);
+        for (const Vec2 mark : crash_marks_)
+            DrawIcon(canvas_, Icon::kCross, mark, 11 * theme_.scale, theme_.alarm);
         // Annotations and footnotes refer to times within a fixed range.
         const std::optional<TimeRange>& fixed_range = view_.style.time_range;
         if (fixed_range) {
@@ -401,8 +403,7 @@ class Diagram {
                     return commit.lane == lane && std::abs(X(commit.at) - from) < HalfBand();
                 });
             const Vec2 mark{from + (follows_commit ? 2 * HalfBand() : 0), y};
-            if (is_down && begins_in_range && start > 0)
-                DrawIcon(canvas_, Icon::kCross, mark, 11 * theme_.scale, theme_.alarm);
+            if (is_down && begins_in_range && start > 0) crash_marks_.push_back(mark);
             const bool knows_why = view_.cluster.Knows(Knowledge::kInternals);
             event_labels_.emplace_back(mark, view_.Say(!is_down    ? _("paused")
                                                        : knows_why ? _("crashed")
@@ -959,6 +960,7 @@ class Diagram {
     std::vector<std::pair<Vec2, Vec2>> arrow_segments_{};
     std::vector<std::pair<Vec2, std::string>> event_labels_{};  // For `LabelEvent`.
     std::vector<Bar> bars_{};
+    std::vector<Vec2> crash_marks_{};  // Drawn after the bars, which end at them.
 };
 
 // Draws a figure, with the lanes as far apart as its labels require. Fields that do not fit on the

@@ -164,6 +164,16 @@ void AddCommitMarks(const View& view, const raft::sim::IndexedPath& path, Diagra
     }
 }
 
+// Returns whether the part of `arrow` between the ends of the axis lies within one interval. That
+// holds for the messages of every step, but a heartbeat may reach into a break.
+bool Shows(const DiagramScene& scene, const MessageArrow& arrow) {
+    const Micros from = std::max(arrow.sent_at, scene.axis.start());
+    const Micros to = std::min(arrow.ends_at, scene.end_time);
+    return from <= to && std::ranges::any_of(scene.axis.intervals(), [&](TimeInterval interval) {
+               return interval.start <= from && to <= interval.end;
+           });
+}
+
 // Returns one hop: the usual flight time of a message, which is the layout's unit of time.
 Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
     std::vector<Micros> flights;
@@ -180,7 +190,7 @@ Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
     return *median > 2 * latency || 3 * *median < latency ? *median : latency;
 }
 
-// Chooses the intervals of time that the diagram shows, from the instants that they must contain.
+// Chooses the intervals of time that the diagram shows, from the times that they must contain.
 class IntervalChooser {
   public:
     IntervalChooser(const View& view, const std::vector<MessageArrow>& arrows, TimeInterval range,
@@ -201,6 +211,8 @@ class IntervalChooser {
     }
 
     [[nodiscard]] std::vector<TimeInterval> WholeRange() {
+        if (view_.style.time_range && view_.style.time_range->has_explicit_start)
+            return {{start_, end_}};
         Add(start_);
         Add(end_);
         const std::vector<TimeInterval> busy = BusyIntervals();
@@ -213,14 +225,14 @@ class IntervalChooser {
         const auto latest = std::find_if(arrows_.rbegin(), arrows_.rend(),
                                          [](const auto& arrow) { return !arrow.is_reply; });
         start_ = StartOfLatestSteps();
-        std::erase_if(instants_, [&](Micros at) { return at < start_; });
+        for (const TimeInterval& interval : std::exchange(needed_, {})) Add(interval);
         // The window also has the latest heartbeats. Room for their replies keeps it steady.
         if (latest != arrows_.rend() && (!view_.style.time_range || step_starts_.empty())) {
             Add(*latest);
-            for (int hops = 1; hops <= 3 && !view_.style.time_range; ++hops)
-                instants_.push_back(std::max(latest->sent_at, start_) + hops * hop_);
+            const Micros from = std::max(latest->sent_at, start_);
+            if (!view_.style.time_range) needed_.push_back({from, from + 3 * hop_});
         }
-        if (instants_.empty()) Add(end_);
+        if (needed_.empty()) Add(end_);
         return BusyIntervals();
     }
 
@@ -237,15 +249,12 @@ class IntervalChooser {
     }
     [[nodiscard]] float NarrowHop() const { return 13 * view_.theme.scale; }
 
-    void Add(Micros at) {
-        if (at >= start_ && at <= end_) instants_.push_back(at);
+    void Add(TimeInterval interval) {
+        if (interval.end >= start_ && interval.start <= end_)
+            needed_.push_back({std::max(interval.start, start_), std::min(interval.end, end_)});
     }
-    // Only a very slow message is drawn across a break.
-    void Add(const MessageArrow& arrow) {
-        Add(arrow.sent_at);
-        if (arrow.ends_at - arrow.sent_at < 3 * hop_) Add((arrow.sent_at + arrow.ends_at) / 2);
-        Add(std::min(arrow.ends_at, end_));
-    }
+    void Add(Micros at) { Add(TimeInterval{at, at}); }
+    void Add(const MessageArrow& arrow) { Add(TimeInterval{arrow.sent_at, arrow.ends_at}); }
 
     // Adds the changes of roles, the milestones, and the times that the script points at.
     void AddMarks() {
@@ -261,10 +270,9 @@ class IntervalChooser {
         }
         if (!view_.style.time_range) return;
         for (const raft::sim::Footnote& footnote : SettingsOf(view_).footnotes) Add(footnote.at);
-        for (const raft::sim::Annotation* annotation : view_.report->annotations) {
-            if (!annotation->time_range) continue;
-            Add(annotation->time_range->low);
-            Add(annotation->time_range->high);
+        for (const auto& [annotation, times] : view_.report->annotation_times) {
+            Add(times.low);
+            Add(times.high);
         }
     }
 
@@ -312,14 +320,14 @@ class IntervalChooser {
         }
     }
 
-    // Joins the instants that are too close for a break between them.
+    // Joins the needed times that are too close for a break between them.
     [[nodiscard]] std::vector<TimeInterval> Intervals() {
-        std::ranges::sort(instants_);
+        std::ranges::sort(needed_, {}, &TimeInterval::start);
         std::vector<TimeInterval> intervals;
-        for (const Micros at : instants_) {
-            if (intervals.empty() || at - intervals.back().end > hop_ * 3 / 2)
-                intervals.push_back({at, at});
-            intervals.back().end = at;
+        for (const TimeInterval& needed : needed_) {
+            if (intervals.empty() || needed.start - intervals.back().end > hop_ * 3 / 2)
+                intervals.push_back(needed);
+            intervals.back().end = std::max(intervals.back().end, needed.end);
         }
         return intervals;
     }
@@ -327,17 +335,17 @@ class IntervalChooser {
     // Like `Intervals`, but widened for the heartbeats that reach into them, and for their replies.
     [[nodiscard]] std::vector<TimeInterval> BusyIntervals() {
         std::vector<TimeInterval> busy = Intervals();
-        const std::vector<Micros> instants = instants_;
+        const std::vector<TimeInterval> needed = needed_;
         for (int pass = 0; pass < 2; ++pass) {
             for (const MessageArrow& arrow : arrows_) {
                 if ((arrow.is_routine() || IsAppendInVain(arrow)) &&
                     (Contains(busy, arrow.sent_at, hop_ / 4) ||
-                     Contains(busy, arrow.ends_at, hop_ / 4)))
+                     Contains(busy, std::min(arrow.ends_at, end_), hop_ / 4)))
                     Add(arrow);
             }
             busy = Intervals();
         }
-        instants_ = instants;
+        needed_ = needed;
         return busy;
     }
 
@@ -379,8 +387,13 @@ class IntervalChooser {
         if (first_step != starts.end()) return *first_step;
         if (step_starts_.empty()) return start_;
         if (Fits(intervals, last_step, NarrowHop())) return last_step;
-        const auto first = std::ranges::partition_point(instants_, is_too_early);
-        return first == instants_.end() ? end_ : *first;
+        Micros too_early = last_step;
+        Micros start = intervals.back().end;
+        while (start - too_early > 1) {
+            const Micros middle = (too_early + start) / 2;
+            (is_too_early(middle) ? too_early : start) = middle;
+        }
+        return start;
     }
 
     const View& view_;
@@ -389,7 +402,7 @@ class IntervalChooser {
     const Micros end_;
     const float width_;
     const Micros hop_;
-    std::vector<Micros> instants_{};
+    std::vector<TimeInterval> needed_{};
     std::vector<Micros> step_send_times_{};  // Of all messages that `AddMessagesOfSteps` adds.
     std::vector<Micros> step_starts_{};      // The requests that follow a pause, heartbeats aside.
 };
@@ -462,11 +475,7 @@ DiagramScene DiagramSceneOf(const View& view, float left, float right) {
         if (arrow.ends_at > scene.end_time && arrow.fate != MessageArrow::Fate::kHeld)
             arrow.fate = MessageArrow::Fate::kInFlight;
     }
-    std::erase_if(scene.arrows, [&](const MessageArrow& arrow) {
-        if (arrow.sent_at > scene.end_time) return true;
-        return arrow.ends_at < end && !Contains(scene.axis.intervals(), arrow.sent_at) &&
-               !Contains(scene.axis.intervals(), arrow.ends_at);
-    });
+    std::erase_if(scene.arrows, [&](const MessageArrow& arrow) { return !Shows(scene, arrow); });
     if (view.Shows(raft::sim::ScreenPart::kCommit)) AddCommitMarks(view, path, scene);
     if (scene.arrows.size() <= kArrowsMax) return scene;
     if (view.report != nullptr && view.report->fit_error.empty()) {

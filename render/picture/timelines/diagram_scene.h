@@ -62,10 +62,10 @@ struct DiagramScene {
 // The name of a hidden lane is empty.
 [[nodiscard]] std::vector<std::string> LaneNames(const View& view);
 
-// Lays out the time from x = `left` to `right`, and cuts out the idle intervals. Unless the style
-// has a start time, it shows as many of the latest steps as fit, where a step is a run of messages
-// without a pause. Time with only heartbeats is idle, unless an explicit range has room for
-// them. If there are too many messages, keeps the latest and sets the error in `view.report`.
+// Lays out the time from x = `left` to `right`. A range with an explicit start is drawn to scale.
+// Otherwise it shows as many of the latest steps as fit, where a step is a run of messages without
+// a pause, and cuts out the idle time between them, along with its heartbeats. No arrow crosses a
+// break. If there are too many messages, keeps the latest and sets the error in `view.report`.
 [[nodiscard]] DiagramScene DiagramSceneOf(const View& view, float left, float right);
 
 }  // namespace render::views

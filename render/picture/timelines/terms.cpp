@@ -197,6 +197,27 @@ class TermStrip {
                               : std::min(static_cast<double>(term.leaders[0].election_band.at), to),
             .to = to};
     }
+    // Returns the normal operation of `block`: the times at which its leader was running as such.
+    [[nodiscard]] std::vector<LaneSpan> LeadingSpans(const Block& block) const {
+        if (!HasLeader(block)) return {};
+        const TermRecord& term = *terms_[block.last];
+        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        std::vector<LaneSpan> leading;
+        for (const TermLeader& leader : term.leaders) {
+            std::vector<LaneSpan> spans = lanes.Spans(leader.slot, block.from, block.to);
+            if (!spans.empty()) spans.back().end_time = block.to;  // With the current instant.
+            for (const LaneSpan& span : spans) {
+                if (span.role == DisplayRole::kLeader && span.term == term.first_band.term)
+                    leading.push_back(span);
+            }
+        }
+        return leading;
+    }
+    [[nodiscard]] double EndOfLeadership(const Block& block) const {
+        double end = block.elected_at;
+        for (const LaneSpan& span : LeadingSpans(block)) end = std::max(end, span.end_time);
+        return end;
+    }
     // Returns whether `block` is term 0, the time before the first election.
     [[nodiscard]] bool IsTermZero(const Block& block) const {
         return terms_[block.last]->first_band.term == 0;
@@ -338,10 +359,15 @@ class TermStrip {
             const float min_width = IsTermZero(block) ? term_zero_min_width_ : no_leader_min_width_;
             return {{block.to, min_width, weight(block.from, block.to)}};
         }
-        const Part normal{block.to, normal_min_width_, weight(block.elected_at, block.to)};
-        if (block.elected_at <= block.from) return {normal};
-        // Elections are short, so all spare width goes to normal operation.
-        return {{block.elected_at, election_min_width_, 0}, normal};
+        std::vector<Part> parts;
+        // Elections are short, so they get no spare width.
+        if (block.elected_at > block.from)
+            parts.push_back({block.elected_at, election_min_width_, 0});
+        const double led_until = EndOfLeadership(block);
+        parts.push_back({led_until, normal_min_width_, weight(block.elected_at, led_until)});
+        if (led_until < block.to)
+            parts.push_back({block.to, election_min_width_, weight(led_until, block.to)});
+        return parts;
     }
 
     // Draws the legend on the left, and the switch between newest and all terms on the right.
@@ -542,7 +568,11 @@ class TermStrip {
             canvas_.FillRect(body, 0, theme_.no_term_hue.fill);
         } else {
             DrawElection(canvas_, theme_, {body.min, {elected_x, body.max.y}}, hue);
-            if (has_leader) canvas_.FillRect({{elected_x, body.min.y}, body.max}, 0, hue.fill);
+            for (const LaneSpan& span : LeadingSpans(block)) {
+                canvas_.FillRect({{XOf(span.start_time), body.min.y},
+                                  {std::min(XOf(span.end_time), body.max.x), body.max.y}},
+                                 0, hue.fill);
+            }
         }
         Stroke outline{is_term_zero ? theme_.border : hue.outline, theme_.thin_stroke};
         if (HasSeveralLeaders(block)) outline = {theme_.alarm, theme_.thick_stroke};
@@ -562,7 +592,8 @@ class TermStrip {
                    !block.merged()) {
             canvas_.Text(title_position, number, title_style);
         }
-        DrawOutcome(block, {{has_leader ? elected_x : body.min.x, body.min.y}, body.max}, hue);
+        const Rect led{{elected_x, body.min.y}, {XOf(EndOfLeadership(block)), body.max.y}};
+        DrawOutcome(block, has_leader ? led : body, hue);
     }
 
     void DrawOutcome(const Block& block, const Rect& bounds, const TermHue& hue) {

@@ -577,6 +577,31 @@ TEST_CASE("figure: a warning counts the names and commands that have no room") {
               "no room for 15 of its labels"));
 }
 
+TEST_CASE("figure: a brace reaches from one event to another") {
+    const auto with_brace = [](const std::string& range) {
+        return TriedAs(
+            "cluster 3\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S1\nrun 50ms\n"
+            "bookmark \"late\"\ntimeout S2\nrun 60ms\nbrace S1 at " +
+                range + " \"outage\"\n",
+            {.views = {views::ViewById("diagram")}, .range_start = At("0s")});
+    };
+    CHECK(Has(with_brace("100ms..170ms"), ">outage<"));
+    CHECK(with_brace("crash:1..election:2") == with_brace("100ms..170ms"));
+    CHECK(with_brace("crash:1-5ms..bookmark:late") == with_brace("95ms..150ms"));
+    CHECK(with_brace("election:2") == with_brace("150ms..170ms"));
+    CHECK(with_brace("crash:2..200ms") == "line 10: there is no crash 2: this run has 1");
+    CHECK(with_brace("term:2..crash:1") == "line 10: the time range ends before it begins");
+}
+
+TEST_CASE("figure: an entry that was given as a term is not called a no-op") {
+    const std::string script =
+        "cluster 2\ngiven S1 term 3 role leader log [1:x=1 2 3:noop] next 2\n"
+        "given S2 log [1:x=1]\nrun 55ms\n";
+    CHECK(Has(DrawnAs(script, {.views = {views::ViewById("diagram")}, .lists_fields = true}),
+              "entries=[2, 3:noop]"));
+    CHECK(Times(DrawnAs(script, {.views = {views::ViewById("logs")}}), ">no-op<") == 1);
+}
+
 TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     std::string script = "run until leader\n";
     for (int i = 1; i <= 12; ++i) script += "put x 1 as C" + std::to_string(i) + "\n";

@@ -193,7 +193,12 @@ Command AnyOfFigures(ValueGenerator& draw) {
             annotation.arrow_targets = {.clients = {ClientId{2}}};
         annotation.is_lost = draw.Maybe();
     } else if (!annotation.targets.servers.empty() && draw.Maybe()) {
-        annotation.time_range = Range{kMillisecond, draw.In(1, 500) * kMillisecond};
+        annotation.time_range = {{kMillisecond}, {draw.In(1, 500) * kMillisecond}};
+        if (draw.Maybe())
+            annotation.time_range->from = {draw.In(-2, 2) * kMillisecond, TimeSpec::Kind::kCrash,
+                                           2};
+        if (draw.Maybe())
+            annotation.time_range->to = {0, TimeSpec::Kind::kBookmark, 0, "re-elected"};
     }
     // A range of entries, sometimes longer than one `log` may be.
     if (!annotation.targets.entries.empty() && draw.Maybe()) {

@@ -2,6 +2,8 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <array>
+#include <random>
 
 #include "render/picture/picture.h"
 #include "render/picture/timelines/diagram_scene.h"
@@ -18,6 +20,42 @@ DiagramScene SceneOf(HeadlessScreen& screen, float width = 440) {
     DiagramScene scene;
     screen.Draw([&](const View& view) { scene = DiagramSceneOf(view, 0, width); });
     return scene;
+}
+
+DiagramScene FigureSceneOf(HeadlessScreen& screen, TimeRange range) {
+    DiagramScene scene;
+    screen.Draw([&](View view) {
+        FigurePanel panel;
+        view.report = &panel;
+        view.style.time_range = range;
+        scene = DiagramSceneOf(view, 0, 500);
+    });
+    return scene;
+}
+
+// Returns a script with writes, elections, faults, and links that are slow or held.
+std::string RandomRun(std::uint64_t seed) {
+    std::mt19937_64 random(seed);
+    const auto number = [&](std::uint64_t most) { return std::to_string(1 + random() % most); };
+    std::string script = "seed " + std::to_string(seed) + "\ncluster 3\nset latency 2ms..8ms\n" +
+                         "timeout S1\nrun 40ms\n";
+    for (int i = 0; i < 4; ++i) {
+        const std::string server = random() % 2 == 0 ? "S2" : "S3";
+        const std::array<std::string, 5> lines{
+            "put x 1", "crash " + server + "\nrestart " + server + "\ntimeout " + server,
+            "latency S1 " + server + " " + number(70) + "ms\nput y 1",
+            "hold -> " + server + "\nput z 1\nrun " + number(60) + "ms\nrelease",
+            "isolate " + server + "\nrun " + number(90) + "ms\nheal"};
+        script += lines.at(random() % lines.size()) + "\nrun " + number(150) + "ms\n";
+    }
+    return script;
+}
+
+bool CrossesBreak(const MessageArrow& arrow, const BrokenAxis& axis) {
+    const auto is_crossed = [&](TimeInterval before, TimeInterval after) {
+        return arrow.sent_at < after.start && arrow.ends_at > before.end;
+    };
+    return std::ranges::adjacent_find(axis.intervals(), is_crossed) != axis.intervals().end();
 }
 
 // Returns the texts of the Diagram tab after S1 has been elected and `rest` has been played.
@@ -58,6 +96,31 @@ TEST_CASE(
         return arrow.is_heartbeat && arrow.sent_at > 30 * kMillisecond;
     };
     CHECK(std::ranges::count_if(scene.arrows, is_later_heartbeat) <= 4);
+}
+
+TEST_CASE("diagram: in random runs, no break cuts a message, and a given range has no break") {
+    std::size_t break_count = 0;
+    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+        const std::string script = RandomRun(seed);
+        CAPTURE(script);
+        HeadlessScreen screen;
+        screen.Play(script);
+        const Micros now = screen.history.now();
+        const DiagramScene whole = FigureSceneOf(screen, {0, now, /*has_explicit_start=*/true});
+        REQUIRE(whole.axis.intervals().size() == 1);
+        CHECK(whole.axis.X(now / 2) == doctest::Approx(250).epsilon(0.001));
+        for (const DiagramScene& scene : {SceneOf(screen, 900), FigureSceneOf(screen, {0, now})}) {
+            break_count += scene.axis.intervals().size() - 1;
+            for (const MessageArrow& arrow : scene.arrows)
+                REQUIRE_FALSE(CrossesBreak(arrow, scene.axis));
+            // Only heartbeats and lost messages may be left out with the idle time.
+            for (const MessageArrow& arrow : whole.arrows) {
+                if (!arrow.is_routine() && arrow.fate == MessageArrow::Fate::kDelivered)
+                    REQUIRE_FALSE(CrossesBreak(arrow, scene.axis));
+            }
+        }
+    }
+    CHECK(break_count > 200);
 }
 
 TEST_CASE("diagram: the bar of a leader ends at its crash, even if that is the last event") {

@@ -6,8 +6,10 @@
 #include <optional>
 #include <string>
 
+#include "render/picture/picture.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
 #include "tests/screen/frame_text.h"
 
 namespace render::views::terms_test {
@@ -84,6 +86,22 @@ TEST_CASE("terms: an election, a normal part, and the time before them") {
     CHECK(screen.ShowsText("S1 was elected at"));
     CHECK(screen.ShowsText("Votes: 2 (2 required)."));
     CHECK(screen.ShowsText("It has been the highest term for"));
+}
+
+TEST_CASE("terms: normal operation ends when the leader stops leading") {
+    const auto end_of_operation = [](const std::string& rest) {
+        HeadlessScreen screen;
+        screen.Play(std::string(kElected) + "hold election timers\n" + rest + "run 2s\n");
+        RecordingCanvas paper;
+        screen.DrawOn(paper, [](const View& view) { DrawTerms(view, {{0, 0}, {900, 300}}); });
+        return paper.First(ShapeKind::kFill, MakeTheme(screen.ui.theme).Term(0).fill).bounds.max.x;
+    };
+    CHECK(end_of_operation("") > 850);
+    for (const char* const rest : {"crash S1\n", "crash S1\nrestart S1\n", "pause S1\n",
+                                   "set checkquorum on\nisolate S1\n"}) {
+        CAPTURE(rest);
+        CHECK(end_of_operation(rest) < 450);
+    }
 }
 
 TEST_CASE("terms: a split vote is a term without a leader") {
