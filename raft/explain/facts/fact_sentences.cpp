@@ -854,7 +854,7 @@ class FactWording {
         }
         if (reply.read_mode) {
             return reply.value ? _("{client} read the value {value} from {server}.")
-                               : _("{client} read from {server} that the key had no value.");
+                               : _("{client} read from {server} that {entry} had no value.");
         }
         // A changed rule can keep the duplicate out of the log.
         if (reply.is_duplicate && fact_.has_changed_rules)

@@ -539,7 +539,8 @@ class GroupTeller {
             return other.Is<facts::Campaigned>() && other.As<facts::Campaigned>()->is_pre_vote;
         };
         return is_asked_again || (is_only_election() && Earlier(is_pre_vote) == nullptr &&
-                                  (election == nullptr || election->event > fact_.event));
+                                  (election == nullptr ? Earlier(&Fact::Is<facts::Voted>) == nullptr
+                                                       : election->event > fact_.event));
     }
     // Whether `denial` rests on a vote that its server had cast before a restart.
     [[nodiscard]] bool IsRememberedVote(const Fact& denial) const {
@@ -703,23 +704,20 @@ class GroupTeller {
                       "repeatedly, and had to step down."));
         } else {
             item_.weight = context_.shows_logs ? kContext : kMajor;
-            const Fact* const campaign = Earlier([&](const Fact& other) {
-                return other.Is<facts::Campaigned>() && other.term == fact_.term &&
-                       !other.As<facts::Campaigned>()->is_pre_vote;
-            });
-            if (campaign != nullptr) {
-                item_.brief = Say(_("{server} stepped down on seeing term {term}, which "
-                                    "{candidate} had started."),
-                                  {{"candidate", PrintServer(campaign->server())}});
-            }
         }
 
         for (const Message& message :
              context_.states.MessagesOf(fact_.event, MessageFate::kDelivered)) {
-            if (message.term == fact_.term)
-                Arrows({message.from}, fact_.servers,
-                       Say(IsReply(TypeOf(message)) ? _("reply of term {term}")
-                                                    : _("request of term {term}")));
+            if (message.term != fact_.term) continue;
+            Arrows({message.from}, fact_.servers,
+                   Say(IsReply(TypeOf(message)) ? _("reply of term {term}")
+                                                : _("request of term {term}")));
+            if (election == nullptr && fact_.peer == NodeId{} &&
+                TypeOf(message) == MessageType::kRequestVote) {
+                item_.brief = Say(_("{server} stepped down on seeing term {term}, which "
+                                    "{candidate} had started."),
+                                  {{"candidate", PrintServer(message.from)}});
+            }
         }
         return true;
     }

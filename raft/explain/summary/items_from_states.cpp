@@ -286,6 +286,18 @@ class IntervalReader {
             });
         });
         if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
+        // A follower whose copy has let the leader commit must not be told after that commit.
+        if (CommittedLogOf(state).last_index() > committed_before()) {
+            const Cluster commit = First([&](const Cluster& now) {
+                return CommittedLogOf(now).last_index() > committed_before();
+            });
+            std::erase_if(followers, [&](NodeId id) {
+                return CommonPrefix(LogIn(commit, id), log) >= ranges[id].second;
+            });
+            std::erase_if(ranges,
+                          [&](const auto& range) { return !Contains(followers, range.first); });
+            if (followers.empty()) return;
+        }
         const bool was_missed =
             ranges.begin()->second.second <= committed_before() || context_.last_given_term != 0;
         // The box also covers a no-op that has come with the entries.

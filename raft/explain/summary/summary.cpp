@@ -116,8 +116,9 @@ EventId EndOfReplay(History& history, StateFinder& states, EventId after_event,
     };
     const EventId from = std::max(after_event, EndOfLastAction(history, last_event));
     if (is_reported(states.After(from))) return last_event;
-    return states.First(states.SkipAhead(from, last_event, is_reported), last_event, is_reported)
-        .last_event();
+    const Cluster stall =
+        states.First(states.SkipAhead(from, last_event, is_reported), last_event, is_reported);
+    return stall.simulation().scheduled_commands.empty() ? stall.last_event() : last_event;
 }
 
 // Whether `fact` is a stall that the timing or the losses of the cluster's setup can explain.
@@ -213,18 +214,28 @@ std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& sta
     return intervals;
 }
 
-// Keeps the first two of `elections`, which show how the servers depose each other, and replaces
-// the items from there to the last one, except failures and the stall that it may complete.
+// If `elections` end in leader churn, keeps the first two, which show how the servers depose each
+// other, and replaces the items from there to the last one, unless they tell more than elections.
 void ShortenChurn(std::span<const Fact* const> elections, StateFinder& states,
                   std::vector<SummaryItem>& items) {
     constexpr std::size_t kToldCount = 2;
     if (elections.size() < kToldCount + 2) return;
     const Fact& last = *elections.back();
+    const Cluster state = states.After(last.event);
     const EventId end_of_cycle = states.After(elections[kToldCount - 1]->event).last_event();
-    std::erase_if(items, [&](const SummaryItem& item) {
-        return item.event > end_of_cycle && item.event <= last.event &&
-               item.weight != SummaryItem::Weight::kFailure;
-    });
+    const auto is_later = [&](const SummaryItem& item) {
+        return item.event > end_of_cycle && item.event <= last.event;
+    };
+    const auto tells_more = [&](const SummaryItem& item) {
+        return is_later(item) &&
+               (item.weight == SummaryItem::Weight::kFailure ||
+                (item.weight > SummaryItem::Weight::kRoutine && item.marks_entries()) ||
+                item.is_commit);
+    };
+    if (!state.simulation().stall_detector.LeaderChurnContinues(state.simulation()) ||
+        std::ranges::any_of(items, tells_more))
+        return;
+    std::erase_if(items, is_later);
     items.push_back(
         {.weight = SummaryItem::Weight::kResult,
          .event = last.event,
@@ -236,13 +247,12 @@ void ShortenChurn(std::span<const Fact* const> elections, StateFinder& states,
               {"term", last.term}})});
 }
 
-// Calls `ShortenChurn` for the elections that follow each other without any action but requests.
+// Calls `ShortenChurn` for the elections that follow each other without any action.
 void ShortenChurns(const SummaryContext& context, std::vector<SummaryItem>& items) {
     std::vector<const Fact*> elections;
     for (const Fact& fact : context.facts) {
         if (fact.Is<facts::Elected>()) elections.push_back(&fact);
-        if (fact.is_action() && !fact.Is<facts::Requested>())
-            ShortenChurn(std::exchange(elections, {}), context.states, items);
+        if (fact.is_action()) ShortenChurn(std::exchange(elections, {}), context.states, items);
     }
     ShortenChurn(elections, context.states, items);
 }
@@ -271,8 +281,10 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
         if (!outcome) return items;
         // A final fault and an outcome without marks would give two equal pictures, so merge them.
         if (!items.empty() && items.back().weight == SummaryItem::Weight::kContext &&
-            items.back().undoes == 0 && !items.back().mark && !outcome->mark)
+            items.back().undoes == 0 && !items.back().mark && !outcome->mark) {
             items.back().weight = SummaryItem::Weight::kAside;
+            outcome->title = items.back().title;
+        }
         items.push_back(*std::move(outcome));
     }
     return items;
@@ -581,7 +593,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         Cluster state = states.After(main.event);
         const bool is_last = i + 1 == drafts.size();
         if (summary.shows_values && !summary.shows_commit_indexes &&
-            (main.is_commit || (main.mark && !main.mark->targets.entries.empty()))) {
+            (main.is_commit || main.marks_entries())) {
             EventId limit = is_last ? range.last_event + 1 : drafts[i + 1].items.front().event;
             const auto action = std::ranges::upper_bound(told_actions, state.last_event());
             if (action != told_actions.end()) limit = std::min(limit, *action);

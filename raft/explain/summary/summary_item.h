@@ -45,6 +45,7 @@ struct SummaryItem {
     bool is_about_values = false;  // Its effect is visible only in the state machines.
     bool is_about_next_index = false;
 
+    [[nodiscard]] bool marks_entries() const { return mark && !mark->targets.entries.empty(); }
     [[nodiscard]] bool is_optional() const {
         return weight == Weight::kMinor || weight == Weight::kReplyRound ||
                weight == Weight::kRound;

@@ -386,6 +386,7 @@ void Servers::ResumeNow(Simulation& sim, Server& server) {
 }
 
 void Servers::WipeDisk(Simulation& sim, Server& server) {
+    sim.Begin();
     // A running server cannot lose its disk and continue, so it crashes first.
     if (server.up()) CrashNow(sim, server, std::nullopt, sim.command_event);
     server.disk_.Wipe();

@@ -38,9 +38,9 @@ enum class CommandKind : std::uint8_t {
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     static constexpr bool kAllowedInDrawing;  optional: may modify a state that is only drawn
-//     static constexpr bool kIsSetting;       optional: sets an option of the cluster, a server or
-//     a link bool stages_timers() const;             optional: holds or releases all servers'
-//     timers bool operator==(...) const;
+//     static constexpr bool kIsSetting;       optional: sets an option, also of a server or a link
+//     bool stages_timers() const;             optional: holds or releases all servers' timers
+//     bool operator==(...) const;
 //
 // Its syntax is an argument list in the command table; see raft/sim/script/arguments.h.
 //

@@ -264,7 +264,8 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
           "S1 learned of term 2 and stepped down.\n"
           "C2 asked to write x=2.\n"
           "S3 overwrote x=1 on S1; that entry was never committed.\n"
-          "S3 committed x=2.\n");
+          "S3 committed x=2, known to be stored on S3, S4 and S5. Copies on 3 of 5 voters are a "
+          "majority.\n");
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
         stops.push_back(workspace.run().history().position());

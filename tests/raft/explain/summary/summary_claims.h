@@ -296,7 +296,11 @@ inline constexpr Claim kElectionClaims[] = {
     {"Each heartbeat resets a follower's election timer", HasRaftsRules},
     {"{a} stepped down", StepsDown},
     {"{a} stepped down on seeing term {term}, which {servers} had started",
-     [](const Scene& s) { return StepsDown(s) && StartedTerm(s); }},
+     [](const Scene& s) {
+         return StepsDown(s) && StartedTerm(s) &&
+                s.Got<RequestVote>(s.Servers().at(0), s.a(),
+                                   [](const RequestVote&) { return true; });
+     }},
     {"{a} learned of term {term}, which {servers} had reached by timing out repeatedly, and had to "
      "step down",
      [](const Scene& s) {
@@ -835,6 +839,10 @@ inline constexpr std::span<const Claim> kSentenceClaims[] = {
 // A note is read as "S1 and S2: label".
 inline constexpr Claim kHeadingClaims[] = {
     {"{a} wins term {term}", Wins},
+    {"No stable leader",
+     [](const Scene& s) {
+         return s.now().simulation().stall_detector.LeaderChurnContinues(s.now().simulation());
+     }},
     {"{a} steps down", StepsDown},
     {"{a}: steps down", StepsDown},
     {"{others}: {kind} of term {term}",
@@ -956,7 +964,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
      "{client} read the value {value} from {a}|{client} got a stale read from {a}: the value "
      "{value}"},
     {"{client} finds no {key}", "had no value"},
-    {"{a} to {client}: {key} not found", "{a} that the key had no value|{a}: no value"},
+    {"{a} to {client}: {key} not found", "{a} that {key} had no value|{a}: no value"},
     {"A stale read", "got a stale read"},
     {"{client} must wait", "could not answer {client}|had to wait"},
     {"{client} to {a}: no answer", "{a} could not"},
@@ -980,7 +988,6 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"The duplicate is skipped", "skip the duplicate|was a duplicate"},
     {"Executed twice", "a second time"},
     {"No progress", " for |the leader could neither commit|the leader could not complete"},
-    {"No stable leader", "kept changing|leaders were elected"},
     {"{property} fails", "{property} was violated"},
 };
 

@@ -364,6 +364,24 @@ TEST_CASE("summary: a livelock is told by one cycle, and ends at the stall") {
     }
 }
 
+TEST_CASE(
+    "summary: many quiet terms are no livelock, and a scheduled action is told after a stall") {
+    std::string commands = kWritten;
+    for (const std::string server : {"S2", "S3", "S1", "S2"})
+        commands += "timeout " + server + "; run 5s; ";
+    CHECK_FALSE(HasSubstring(TextOf(commands), "leaders were elected"));
+    CHECK(HasSubstring(TextOf("crash S1; crash S2; at 20s crash S3; run 21s", "cluster 3; "),
+                       "S3 crashed"));
+}
+
+TEST_CASE("summary: a copy that a commit has needed is not told after it") {
+    const std::string text =
+        TextOf("set noop on; given S1 term 1 log [1:u=3]; latency S1 S3 80ms; timeout S1; run 1s");
+    INFO(text);
+    CHECK_FALSE(HasSubstring(text, "S2 and S3 caught up"));
+    CHECK(HasSubstring(text, "S3 caught up"));
+}
+
 TEST_CASE("summary: a commit is marked on the majority that decided it") {
     const Summary summary =
         SummaryOf("latency S1 S2 12ms; latency S1 S5 12ms; " + kWritten, "cluster 5; " + kStaging);

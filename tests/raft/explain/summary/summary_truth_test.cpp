@@ -250,10 +250,11 @@ class Auditor {
     // A step tells each crash and each change of leader among its events, or says that it does not.
     void CheckOmissions(const SummaryStep& step) const {
         const std::string text = step.text.english();
-        if (HasSubstring(text, "omitted") || HasSubstring(text, "leaders were elected")) return;
+        if (HasSubstring(text, "omitted")) return;
+        const bool counts_leaders = HasSubstring(text, "leaders were elected");
         for (std::size_t i = StateAfter(step.first_event); i < picture_; ++i) {
             for (const RoleChanged& change : AllNodeEvents<RoleChanged>(states_[i])) {
-                if (change.to != Role::kLeader || change.term == 1) continue;
+                if (change.to != Role::kLeader || change.term == 1 || counts_leaders) continue;
                 CHECK_MESSAGE(HasSubstring(text, "term " + std::to_string(change.term)),
                               "NO ELECTION: " << text);
             }

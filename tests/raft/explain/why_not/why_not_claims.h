@@ -193,11 +193,11 @@ inline bool TimesOutWithin(const Cluster& cluster, NodeId id, Micros limit) {
            node.election_timeout() * kRatioOne <= limit * cluster.server(id).clock().rate();
 }
 
-// Waits for the goal as long as `why not` looks ahead, but not beyond a scheduled action, which may
+// Waits for the goal for twenty election timeouts, but not beyond a scheduled action, which may
 // remove any obstacle.
 inline Trial Waited(const Claim& c) {
     Trial trial = c.run.Copy();
-    int steps_left = 20'000;
+    int steps_left = 100'000;  // More than `why not` allows itself.
     trial.RunUntil(20 * c.options().node.election_timeout_max - 1, [&] {
         return c.Reached(trial) || steps_left-- == 0 ||
                (trial.cluster.next_scheduled_command_id() &&

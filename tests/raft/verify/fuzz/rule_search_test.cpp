@@ -379,11 +379,11 @@ TEST_CASE("rule search: unanimous commits do not make it safe to discard the log
                            sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
 }
 
-TEST_CASE("rule search: the summary of a saved run has at most two sentences per panel") {
+TEST_CASE("rule search: the summary of a saved run has at most three sentences per panel") {
     const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers})});
     const explain::Summary summary = SummaryOfReplay(*search.run());
     for (const explain::SummaryStep& step : summary.steps)
-        CHECK_MESSAGE(std::ranges::count(step.text.english(), '.') <= 2, step.text.english());
+        CHECK_MESSAGE(std::ranges::count(step.text.english(), '.') <= 3, step.text.english());
     CHECK(HasSubstring(summary.steps.back().text.english(), "State Machine Safety was violated"));
 }
 

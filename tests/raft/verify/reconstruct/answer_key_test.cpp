@@ -479,8 +479,11 @@ TEST_CASE("answer key: it names the servers that are down, and its history crash
     CHECK(Contains(report, "S1 and S5 (down) can neither vote nor win."));
     CHECK(Contains(report, "what follows assumes a restart of S1 and S5."));
     CHECK(Contains(report, "\ncrash S1\ncrash S5\n"));
-    Do(cluster, {"run 1ms"});
-    CHECK(verify::OriginOf(cluster) == verify::TableOrigin::kRunningCluster);
+    for (const char* const command : {"run 1ms", "wipe S1"}) {
+        Cluster changed = cluster;
+        Do(changed, {command});
+        CHECK(verify::OriginOf(changed) == verify::TableOrigin::kRunningCluster);
+    }
 }
 
 TEST_CASE(
