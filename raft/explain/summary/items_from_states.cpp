@@ -260,6 +260,16 @@ class IntervalReader {
         return CommonPrefix(log, LogIn(interval_->start, leader)) + 1;
     }
 
+    // Whether `id` had `log` up to `index` at a commit in the interval before `state`. Its copy may
+    // have enabled that commit, and so must not be told after it.
+    [[nodiscard]] bool HadBeforeCommit(NodeId id, const Log& log, Index index,
+                                       const Cluster& state) const {
+        const auto has_commit = [&](const Cluster& now) {
+            return CommittedLogOf(now).last_index() > committed_before();
+        };
+        return has_commit(state) && CommonPrefix(LogIn(First(has_commit), id), log) >= index;
+    }
+
     // Adds an item for followers that receive old entries: those that, at the start of the
     // interval, are committed or from an earlier term.
     void TellCatchUp(NodeId leader) {
@@ -286,18 +296,11 @@ class IntervalReader {
             });
         });
         if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
-        // A follower whose copy has let the leader commit must not be told after that commit.
-        if (CommittedLogOf(state).last_index() > committed_before()) {
-            const Cluster commit = First([&](const Cluster& now) {
-                return CommittedLogOf(now).last_index() > committed_before();
-            });
-            std::erase_if(followers, [&](NodeId id) {
-                return CommonPrefix(LogIn(commit, id), log) >= ranges[id].second;
-            });
-            std::erase_if(ranges,
-                          [&](const auto& range) { return !Contains(followers, range.first); });
-            if (followers.empty()) return;
-        }
+        std::erase_if(followers, [&](NodeId id) {
+            return HadBeforeCommit(id, log, ranges[id].second, state);
+        });
+        std::erase_if(ranges, [&](const auto& range) { return !Contains(followers, range.first); });
+        if (followers.empty()) return;
         const bool was_missed =
             ranges.begin()->second.second <= committed_before() || context_.last_given_term != 0;
         // The box also covers a no-op that has come with the entries.

@@ -68,8 +68,8 @@ std::string PrintRange(const Range& range) {
 std::string PrintTimeSpec(const TimeSpec& spec) {
     if (spec.is_absolute()) return PrintDuration(spec.offset);
     const bool is_bookmark = spec.kind == TimeSpec::Kind::kBookmark;
-    const std::string event = std::string(NameOf(spec.kind)) + ":" +
-                              (is_bookmark ? spec.bookmark_name : std::to_string(spec.number));
+    std::string event = std::string(NameOf(spec.kind)) + ":" +
+                        (is_bookmark ? spec.bookmark_name : std::to_string(spec.number));
     if (spec.offset == 0) return event;
     return event + (spec.offset > 0 ? "+" : "") + PrintDuration(spec.offset);
 }
