@@ -165,7 +165,8 @@ void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
              _("Time to draw (default: the end of the script). A figure can show several times, "
                "one per panel: --at 300ms,1s or --at bookmarks"));
     const ValueSyntax<session::TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
-    args.Add("--from", time, flags.from, _("Start of a video, or of a figure's time range"));
+    args.Add("--from", time, flags.from,
+             _("Start of a video, or of a figure's time range, which is drawn to scale"));
     args.Add("--to", time, flags.to, _("End of a video, or of a figure's time range"));
     args.Add("--page", RangeSyntax("5"), flags.pages,
              _("Show this page of a lesson or scenario; in a video, a range of pages"))

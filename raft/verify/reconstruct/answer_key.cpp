@@ -194,7 +194,9 @@ LocalizedText DescribeRun(KeyTable table, const Takeover& takeover, const EntryO
     const bool appends = first.parts[*first.leader].length.has_value();
     const MsgId sentence =
         takeover.terms.size() == 1
-            ? (goes_on ? _("{server} is the leader.") : _("{server} can win the next election."))
+            ? (goes_on                ? _("{server} is the leader.")
+               : first_leader.is_down ? _("Once restarted, {server} can win the next election.")
+                                      : _("{server} can win the next election."))
         : goes_on && appends
             ? _("{leader} can still append as the leader of term {term}. After that, {server} can "
                 "come to win.")
@@ -299,8 +301,9 @@ ElectionKey AnswerElections(KeyTable table) {
     const std::vector<NodeId> down = ServersDownIn(table);
     for (const NodeId server : down) key.candidacies.push_back({server});
     if (!down.empty()) {
-        key.paragraphs.push_back(FormatText(_("{servers} (down) can neither vote nor win."),
-                                            {{"servers", explain::NamesOfServers(down)}}));
+        key.paragraphs.insert(key.paragraphs.begin(),
+                              FormatText(_("{servers} (down) can neither vote nor win."),
+                                         {{"servers", explain::NamesOfServers(down)}}));
     }
     return key;
 }

@@ -135,6 +135,7 @@ class StoryWriter {
         }
         Slide(_("What can happen next"));
         Tell(_("This run starts from the table, and {outcome}."), {{"outcome", outcome}});
+        TellOfCrashed(table, _("{server} has restarted first."));
         Play(terms);
         Tell(_("This run thus {outcome}."), {{"outcome", outcome}});
         return End();
@@ -240,10 +241,18 @@ class StoryWriter {
         }
     }
 
+    // Tells `text` about each server that is down in `table`, which the picture does not show.
+    void TellOfCrashed(std::span<const GivenServer> table, const MsgId& text) {
+        for (const GivenServer& given : table) {
+            if (given.is_down) Tell(text, {{"server", PrintServer(given.server)}});
+        }
+    }
+
     void DrawGoal() {
         for (const GivenServer& given : goal_) Do(sim::Print(sim::SetInitialState{given, true}));
         if (!shows_commands_) Do("hide commands");
         Slide(_("The goal"));
+        TellOfCrashed(goal_, _("In this state, {server} is down."));
         Tell(_("How can this state arise? Here is one history, term by term."));
         if (!std::ranges::all_of(goal_, &GivenServer::has_term))
             Tell(_("A currentTerm that was not given may turn out differently."));

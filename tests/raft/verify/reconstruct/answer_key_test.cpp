@@ -479,11 +479,14 @@ TEST_CASE("answer key: it names the servers that are down, and its history crash
     CHECK(Contains(report, "S1 and S5 (down) can neither vote nor win."));
     CHECK(Contains(report, "what follows assumes a restart of S1 and S5."));
     CHECK(Contains(report, "\ncrash S1\ncrash S5\n"));
-    for (const char* const command : {"run 1ms", "wipe S1"}) {
-        Cluster changed = cluster;
-        Do(changed, {command});
-        CHECK(verify::OriginOf(changed) == verify::TableOrigin::kRunningCluster);
-    }
+    CHECK(Contains(report, "In this state, S5 is down."));
+    CHECK(Contains(report, "Once restarted, S1 can win"));
+    CHECK(Contains(report, "S1 has restarted first."));
+    Cluster wiped = cluster;
+    Do(wiped, {"wipe S1"});
+    CHECK(verify::StatesOf(wiped).front().log.empty());
+    Do(cluster, {"run 1ms"});
+    CHECK(verify::OriginOf(cluster) == verify::TableOrigin::kRunningCluster);
 }
 
 TEST_CASE(
