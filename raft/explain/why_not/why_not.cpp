@@ -66,9 +66,9 @@ Forecast RunAhead(const Cluster& cluster, const Goal& goal) {
 
 // Whether `bug` is what keeps the cluster from reaching `goal`.
 bool IsBlockedBy(Bug bug, const Cluster& cluster, const Goal& goal) {
-    Cluster mended = cluster;
-    return !RunAhead(cluster, goal).time_to_goal && mended.Do(SetBug{bug, false}).ok() &&
-           RunAhead(mended, goal).time_to_goal;
+    Cluster fixed = cluster;
+    return !RunAhead(cluster, goal).time_to_goal && fixed.Do(SetBug{bug, false}).ok() &&
+           RunAhead(fixed, goal).time_to_goal;
 }
 
 // Whether the goal cannot be reached before this server has written to its disk.
