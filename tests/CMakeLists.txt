@@ -121,14 +121,14 @@ foreach(name sim explain verify course json_trace)
     raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LEVEL ${level} LABELS raft
         TIMEOUT 1800 NEEDS target:${name}_tests)
 endforeach()
-# Of the tests of raft/explain, CI runs these four with all seeds, because fewer have missed real faults:
+# Of the tests of raft/explain, CI runs these five with all seeds, because fewer have missed real faults:
 # a split vote that was not told, a row of the Rules panel that no event marked, and false captions
 # of steps and of summaries.
 raftarium_test(raft/explain/oracles LEVEL slow LABELS raft TIMEOUT 1200 NEEDS target:explain_tests
     COMMAND explain_tests
-    "--test-case=milestones: each situation*,rules: in random runs*,steps: in random runs*,summary: each clause*")
+    "--test-case=milestones: each situation*,rules: in random runs*,steps: in random runs*,summary: each sentence*")
 # A renamed test case would otherwise be left out silently.
-set_property(TEST raft/explain/oracles APPEND PROPERTY ENVIRONMENT RAFTARIUM_TEST_CASES_MIN=4)
+set_property(TEST raft/explain/oracles APPEND PROPERTY ENVIRONMENT RAFTARIUM_TEST_CASES_MIN=5)
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
