@@ -185,11 +185,12 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         const std::size_t next_line = runner.next_line_index(history);
         const bool ends_cluster = stop_reason == Stop::kAboutToJump &&
                                   script.lines[next_line].command.Is<raft::sim::MakeCluster>();
-        // A cluster that never ran has nothing to report. The output for a table is a script,
-        // without the events of its `given` commands.
-        if ((ends_cluster && !history.cluster().simulation().has_begun) ||
-            (prints_story && history.now() == 0))
-            history.ClearEvents();
+        // The default cluster has nothing to report unless it has run. The output for a table is a
+        // script, without the events of its `given` commands.
+        const bool ends_unused_default = ends_cluster &&
+                                         history.branches().front().fork_event == 0 &&
+                                         !history.cluster().simulation().has_begun;
+        if (ends_unused_default || (prints_story && history.now() == 0)) history.ClearEvents();
         emit(TakeEventsAsText(history, options));
         if (ends_cluster && !history.cluster().is_draw_only())
             AddVerdicts(history.cluster(), options, verdicts);

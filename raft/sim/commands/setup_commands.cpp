@@ -71,8 +71,8 @@ Status MakeCluster::Do(Simulation& sim) const {
         return Refused(
             FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
-    // A cluster that never ran, such as the default one, has nothing to report.
-    if (!sim.has_begun) sim.events.clear();
+    // The default cluster, whose events are the first, has nothing to report unless it has run.
+    if (!sim.has_begun && !sim.events.empty() && sim.events.front().id == 1) sim.events.clear();
     // Reset everything except the seed and the caller's pending events. Event ids keep increasing.
     Simulation new_sim(initial_membership, sim.seed, options(), sim.last_event, sim.record_events);
     std::move(new_sim.events.begin(), new_sim.events.end(), std::back_inserter(sim.events));
