@@ -31,10 +31,10 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # With paths relative to the source tree, all worktrees share their results. Without these two
-    # kinds of sloppiness, ccache stores nothing that uses a precompiled header. Without depend mode,
-    # it can return the precompiled header of another worktree's edit.
+    # kinds of sloppiness, ccache stores nothing that uses a precompiled header.
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}
-        CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${CCACHE_PROGRAM})
+        CCACHE_SLOPPINESS=pch_defines,time_macros
+        ${PROJECT_SOURCE_DIR}/third_party/without_old_pch ${CCACHE_PROGRAM})
     set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
     add_compile_options(
         -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fdebug-prefix-map=${PROJECT_SOURCE_DIR}/=)

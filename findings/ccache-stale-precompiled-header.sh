@@ -8,7 +8,7 @@
 #            place of the headers. Two different edits that start from one old file then share a key.
 # Seen:      two clean builds share a cache. One changes a constant from 1 to 2, the other from 1 to 3,
 #            and its program prints 2. In depend mode, which skips the preprocessor, it prints 3.
-# For us:    CMakeLists.txt turns on depend mode.
+# For us:    third_party/without_old_pch deletes the old file first.
 #
 # Needs apt-get's lists, g++, and the libraries of ccache.
 set -euo pipefail

@@ -33,3 +33,6 @@ expect_hits none first
 expect_hits all second
 echo 'struct Changed;' >>"$folder/second/raft/sim/script/arguments.h"
 expect_hits none second
+# Both trees had the same precompiled header, and now have different changes to it.
+echo 'struct ChangedOtherwise;' >>"$folder/first/raft/sim/script/arguments.h"
+expect_hits none first
