@@ -83,10 +83,9 @@ struct Theme {
     Color success{};
     Color success_soft{};
 
-    // Behind what the latest step has changed. In grayscale, it lies between the fills and the
-    // outlines of all terms.
+    // The tint behind what the latest step has changed, and its rim, which also shows in grayscale.
     Color change_fill{};
-    Color text_on_change{};
+    Color change_outline{};
 
     // Faults and violations.
     Color alarm{};

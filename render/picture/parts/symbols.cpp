@@ -270,7 +270,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
 
 void HighlightChange(const View& view, Canvas& canvas, const Rect& box) {
     const float radius = std::min(box.height() * 0.25F, view.theme.corner_radius);
-    canvas.FillRect(box, radius, view.theme.change_fill);
+    FramedRect(canvas, box, radius, view.theme.change_fill,
+               {view.theme.change_outline, view.theme.thin_stroke});
     NoteShown(view, LegendMark::kChange);
 }
 
@@ -281,7 +282,7 @@ void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text,
         const Vec2 left = at - Vec2{width * AlignFraction(style.align), 0};
         const Vec2 padding = Vec2{0.18F, 0.52F} * style.size;
         HighlightChange(view, canvas, {left - padding, left + Vec2{width, 0} + padding});
-        style.color = view.theme.text_on_change;
+        style.color = view.theme.text;
     }
     DrawWithSubscripts(canvas, at, text, style);
 }

@@ -61,7 +61,8 @@ std::vector<Pair> TextPairs(const Theme& t) {
         {t.text, t.down_fill},
         {t.text_muted, t.down_fill},
         {t.text_on_accent, t.accent},
-        {t.text_on_change, t.change_fill},
+        {t.text, t.change_fill},
+        {t.text_muted, t.change_fill},
         {t.accent, t.accent_soft},
         {t.success, t.success_soft},
         {t.success, t.panel_fill},
@@ -351,19 +352,16 @@ TEST_CASE("theme: a hue beyond the palette wraps, and every size grows with the 
     for (const auto line : kLines) check([line](const Theme& t) { return t.*line; });
 }
 
-TEST_CASE("theme: the highlight differs from every term and surface, also in grayscale") {
+TEST_CASE("theme: the highlight differs from every surface, and its rim shows in grayscale") {
     ForEachTheme([](const Theme& theme) {
-        std::vector<Color> others = Surfaces(theme);
-        for (const TermHue& term : AllTerms(theme))
-            others.insert(others.end(), {term.fill, term.outline});
-        for (const Color other : others) {
-            INFO("RGB ", int{other.r}, " ", int{other.g}, " ", int{other.b});
-            CHECK(Distance(theme.change_fill, other) >= kApart);
-            CHECK(std::abs(LchOf(theme.change_fill).lightness - LchOf(other).lightness) >=
-                  kGreyApart);
+        for (const Color surface : {theme.stage_fill, theme.panel_fill, theme.card_fill}) {
+            CHECK(Distance(theme.change_fill, surface) >= kApart);
+            CHECK(Contrast(theme.change_outline, surface) >= kVisible);
             for (const VisionModel& vision : VisionModels())
-                CHECK(Distance(theme.change_fill, other, vision) >= kDifferent);
+                CHECK(Distance(theme.change_fill, surface, vision) >= kDifferent);
         }
+        for (const TermHue& term : AllTerms(theme))
+            CHECK(Distance(theme.change_fill, term.fill) >= kApart);
     });
 }
 
