@@ -215,10 +215,6 @@ void DrawStatusRow(const View& view, Rect& area) {
     if (right > left) DrawFocusedMessage(view, {{left, strip.min.y}, {right, strip.max.y}});
 }
 
-bool ExampleShows(const View& view, Part part) {
-    return std::ranges::count(view.app_state.narration.example_parts, part) > 0;
-}
-
 // Returns the part of `height` that the ring gets above the logs, on a phone or tablet in portrait
 // orientation; nullopt if the logs need it all. A text that leaves less than `usual_height` takes
 // its room from the logs for as long as all of them fit, so that the servers stay in place.

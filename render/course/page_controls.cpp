@@ -10,6 +10,7 @@
 #include "render/actions/narration_actions.h"
 #include "render/course/course.h"
 #include "render/course/large_text.h"
+#include "render/picture/parts/symbols.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring/ring_scene.h"
 
@@ -102,11 +103,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);
     const float radius = std::min(shown_box.width(), shown_box.height()) / 2;
-    // A small picture has no room for a wide glow.
-    const float glow = std::min(1.5F * theme.thick_stroke, 0.09F * radius);
-    canvas.StrokeRect(shown_box.Inset(-glow / 2), radius + glow / 2,
-                      {theme.accent.WithAlpha(is_hovered ? 0.5F : 0.25F), 2 * glow});
-    canvas.StrokeRect(shown_box, radius, {theme.accent, theme.thick_stroke});
+    DrawPointer(canvas, theme, shown_box, radius);
     const Vec2 tip = shown_box.max - Vec2{radius, radius} * 0.36F;
     if (const std::optional<float> turns = PointerTurns(view, shown_box.center(), tip)) {
         canvas.BeginRotation(shown_box.center(), *turns);

@@ -119,9 +119,9 @@ std::vector<LegendRow> MessageRows(const View& view) {
          message({Type::kReadIndex, term})},
         {kTimeoutNow, _("TimeoutNow: a leadership transfer"), message({Type::kTimeoutNow, term})},
         {kYes, _("A reply that says yes. A small one answers a heartbeat."),
-         message({Type::kAppendEntriesReply})},
+         message({Type::kAppendEntriesReply, term})},
         {kNo, _("A reply that says no"),
-         message({.type = Type::kAppendEntriesReply, .is_success = false})},
+         message({.type = Type::kAppendEntriesReply, .term = term, .is_success = false})},
         {kClientMessage, _("A client's request. The reply is solid."),
          message({.client_type = raft::sim::ClientMessageType::kRequest})},
         {kLostMessage, _("A lost message"), message(plain, {.fade_fraction = 0.4F, .lost = true})},
@@ -151,8 +151,7 @@ std::vector<LegendRow> ServerRows(const Theme& theme) {
         {kTimer, _("The arc around a server is the time left on its election timer.")},
         {kFadedServer, _("A faded server is not a member of the cluster.")},
         {kCut, _("A red zigzag is a partition, or a cut link.")},
-        {kClient, _("C1 and C2 are clients, each beside the server that it has asked.")},
-        {kSubject, _("An outline marks the server or the message that the text is about.")}};
+        {kClient, _("C1 and C2 are clients, each beside the server that it has asked.")}};
 }
 
 std::vector<LegendRow> LogRows(const Theme& theme) {
@@ -162,8 +161,7 @@ std::vector<LegendRow> LogRows(const Theme& theme) {
         cell.label = "x=1";
         return [&theme, cell](Canvas& canvas, Vec2 at) {
             const Vec2 half = Vec2{20, 16} * theme.scale;
-            DrawEntry(canvas, theme, cell, {at - half, at + half},
-                      {.command = theme.font_size.tiny});
+            DrawEntry(canvas, theme, cell, {at - half, at + half}, {.size = theme.font_size.tiny});
         };
     };
     return {
@@ -180,8 +178,6 @@ std::vector<LegendRow> LogRows(const Theme& theme) {
         {kSnapshotBlock, _("A snapshot replaces the entries up to its last index with the state "
                            "that they produce.")},
         {kFoldedEntries, _("A block such as \"×6\" stands for six older entries.")},
-        {kLostEntry, _("A red entry that is struck out has been deleted.")},
-        {kSubjectEntry, _("A blue glow marks the entries that the text is about.")},
         {kProgress, _("Below a log, the dot is the leader's matchIndex for it, and the triangle "
                       "its nextIndex.")},
         {kComparison, _("The outlined entries were compared. A check means that the request "
@@ -195,7 +191,11 @@ std::vector<LegendRow> LegendRows(const View& view) {
     using enum raft::VoteResponse;
     const auto change = [&](Canvas& canvas, Vec2 at) {
         const Vec2 half = Vec2{20, 10} * view.theme.scale;
-        HighlightChange(view, canvas, {at - half, at + half});
+        HighlightChange(view, canvas, {at - half, at + half}, view.theme.corner_radius);
+    };
+    const auto pointer = [&](Canvas& canvas, Vec2 at) {
+        const Vec2 half = Vec2{20, 10} * view.theme.scale;
+        DrawPointer(canvas, view.theme, {at - half, at + half}, view.theme.corner_radius);
     };
     const auto tally = [&](Canvas& canvas, Vec2 at) {
         const QuorumTally example{
@@ -205,6 +205,7 @@ std::vector<LegendRow> LegendRows(const View& view) {
     };
     std::vector<LegendRow> rows{
         {LegendMark::kChange, _("Changed in this step"), change},
+        {LegendMark::kPointer, _("What the text is about, or what you have selected"), pointer},
         {LegendMark::kTally,
          _("Votes or copies: counted, not counted yet, denied. The line marks a quorum."), tally}};
     for (const auto& more : {MessageRows(view), LogRows(view.theme), ServerRows(view.theme)})

@@ -318,8 +318,13 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     } else if (IsShown(layout.caption)) {
         DrawStepCaption(view, layout.caption);
     }
+    const auto picture_anchor_count = view.report != nullptr ? std::ssize(view.report->anchors) : 0;
     if (IsShown(layout.tabbed_panel))
         (view.ui.why_not_goal ? DrawWhyNotCard : DrawDockPanel)(view, layout.tabbed_panel);
+    // An annotation uses the last anchor of its target, and should not move when a tab is opened.
+    if (view.report != nullptr)
+        std::ranges::rotate(view.report->anchors,
+                            view.report->anchors.begin() + picture_anchor_count);
     if (IsShown(layout.playback_bar)) DrawTransportBar(view, layout.playback_bar);
     DrawSplitters(view, layout);
 }

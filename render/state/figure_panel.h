@@ -37,15 +37,13 @@ struct LogColumns {
     float name_width = 0;              // Of the widest server name with its term.
     float label_width = 0;             // Of the longest command.
     float full_size_column_pitch = 0;  // At which terms have their full size.
-    float bracket_width = 0;           // For the bracket of a conflict after the logs.
-    float state_width = 0;             // Of the column of state machines; 0 if there is none.
-    std::size_t tally_count = 0;       // The lines of tallies below the logs.
-    // Their rows need room for the entries that were overwritten.
-    std::set<raft::NodeId> overwritten_servers{};
+    float bracket_width = 0;      // After the logs: for the bracket of a conflict, or a lost entry.
+    float state_width = 0;        // Of the column of state machines; 0 if there is none.
+    std::size_t tally_count = 0;  // The lines of tallies below the logs.
     // On a slide, the size that the logs should fill; zero in print.
     Vec2 slide_size{};
     // Which marks the legend must explain.
-    bool has_entries = false;
+    bool has_bare_terms = false;  // Some entries have no room for the word "term".
     bool has_commit_mark = false;
     bool has_progress_marks = false;
     bool has_match_marks = false;  // Some follower's matchIndex is drawn.

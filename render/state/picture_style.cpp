@@ -66,6 +66,10 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     // A round has many messages, and its caption is about all of them.
     style.shows_focused_message = view.app_state.step == nullptr || view.ShowsPageText() ||
                                   view.app_state.step_size == raft::sim::StepSize::kInput;
+    // While time runs, a message that made way for another would jump, and so would its name.
+    style.spreads_messages = !view.app_state.playing && !view.app_state.is_animating_step &&
+                             page.state != Narration::State::kAnimating;
+    style.names_messages = style.spreads_messages && style.Shows(ScreenPart::kTerms);
     if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
     const bool has_logs = ui.page == Page::kSession && Shows(ui, ViewById("logs"));
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
@@ -132,7 +136,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     // The text may refer to any of these.
     style.lists_finished_requests = true;
     style.shows_all_checks = true;
-    // Time stands still, so a message that passes something would hide it for a whole page.
+    // A page stops the messages wherever they are, and they should not jump when it does.
     style.spreads_messages = true;
     style.log_background = theme.stage_fill;
     style.titled_log_area = {};
@@ -146,14 +150,12 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.selects_on_click = style.can_move_servers = false;
     style.can_drag = style.has_all_tab_stops = true;
     style.accepts_actions = view.AcceptsActions();
-    if (view.OnSlide()) return;
-    style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
 }
 
 void AdaptToSlide(PictureStyle& style) {
     // The audience knows neither this program nor its names for bugs, and perhaps no roles yet.
     style.names_bugs = style.always_names_roles = false;
-    style.shows_legend_link = style.spreads_messages = false;
+    style.shows_legend_link = false;
     // A slide states the rules, not the history of one run.
     style.shows_role_history = false;
 }
@@ -164,7 +166,7 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     const Vec2 window = WindowSize();
     style.log_font_size =
         std::max(fonts.tiny, std::ceil(std::min(window.y, window.x * 0.75F) / 40));
-    style.has_large_terms = true;
+    style.has_large_entries = true;
     style.titled_log_area = {};
     style.shows_detail_links = false;
     if (view.InLesson()) return;
@@ -192,7 +194,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
     style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
     style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.
-    style.spreads_messages = false;
+    style.spreads_messages = true;
     style.counts_omitted_labels = false;
     style.logs_show_state_machines =
         panel.has_logs && style.Shows(ScreenPart::kValues) && !style.Shows(ScreenPart::kSessions);

@@ -50,6 +50,7 @@ struct PictureStyle {
     bool shows_link_notes = true;  // Latency, loss and bandwidth.
     bool shows_lost_messages = true;
     bool spreads_messages = false;      // Also keeps apart those of different requesters.
+    bool names_messages = false;        // One of each kind.
     bool shows_focused_message = true;  // The fields of the message of the event in focus.
     bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.
 
@@ -81,10 +82,9 @@ struct PictureStyle {
     float ring_scale = 1;
     bool prefers_large_discs = false;
     float log_font_size = 0;
-    bool has_large_terms = false;    // The digits in entries are about twice as high as that font.
-    float annotation_font_size = 0;  // 0 for the theme's large font,
+    bool has_large_entries = false;      // Their text is about twice as high as that font.
+    float annotation_font_size = 0;      // 0 for the theme's large font,
     bool has_small_annotations = false;  // or for its small one.
-    bool has_red_annotations = true;
 
     // ---- Motion ----
     bool glides = true;               // From one layout to the next,

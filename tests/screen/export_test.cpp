@@ -209,7 +209,8 @@ TEST_CASE_FIXTURE(ExportFixture,
         const std::string svg = exports::SvgOf(deck.value().slides.at(0).figure);
         return svg.substr(svg.rfind("fill=", svg.find(">only here<")), 14);
     };
-    CHECK(color_of_note(true) != color_of_note(false));
+    for (const bool is_summary : {false, true})
+        CHECK(color_of_note(is_summary) == "fill=\"#0B69CC\"");
 }
 
 TEST_CASE("export: the diagram of a captioned panel begins at the previous panel") {

@@ -46,8 +46,7 @@ std::vector<std::string> Scripts(int servers) {
 
 }  // namespace
 
-TEST_CASE(
-    "logs and cluster: in Present mode, terms are 5% of the height and no text is under 2.5%") {
+TEST_CASE("logs and cluster: in Present mode, entries have large text, and none is under 2.5%") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, {1920, 1080}, {1024, 768}}) {
         for (const std::string& script : Scripts(5)) {
             CAPTURE(size.y);
@@ -64,7 +63,8 @@ TEST_CASE(
                 CHECK(word.box.height() >= size.y * 0.025F * 0.6F);
                 tallest = std::max(tallest, word.box.height());
             }
-            CHECK(tallest >= size.y * 0.05F);
+            // The command shares its entry with the term, and is twice as high as the least text.
+            CHECK(tallest >= size.y * 0.03F);
             for (const DrawnWord& word : ReadFrameText().words) {
                 if (!ui.layout.main_view.Contains(word.box.center()) ||
                     word.text.find_first_of("0123456789") == std::string::npos)

@@ -97,13 +97,39 @@ bool IsClockwise(const views::RingLayout& ring) {
     return turns <= 1;
 }
 
+// Returns the centers of the servers' names in the logs.
+std::vector<render::Vec2> RowHeads(const FrameText& frame, std::size_t server_count) {
+    const std::vector<DrawnWord> words = WordsIn(frame, "###log-rows");
+    std::vector<render::Vec2> centers;
+    for (std::size_t number = 1; number <= server_count; ++number) {
+        const auto name = std::ranges::find(words, "S" + std::to_string(number), &DrawnWord::text);
+        if (name != words.end()) centers.push_back(name->box.center());
+    }
+    return centers;
+}
+
 // A page that shows a cluster, once it has come to rest.
 struct Picture {
     std::uint64_t cluster_id = 0;
     raft::sim::Position position{};
     Narration narration{};
     views::RingLayout ring{};
+    std::vector<render::Vec2> row_heads{};
 };
+
+// Checks that the rows of a course lesson's logs have not moved, unless the cluster has come or
+// gone.
+void CheckLogsStay(const Picture& now, const Picture& before) {
+    const auto has_ring = [](const Picture& picture) {
+        return std::ranges::count(*picture.narration.visible_parts, ScreenPart::kRing) > 0;
+    };
+    if (now.narration.kind != raft::course::RunKind::kCourseLesson || !ShowsLogs(now.narration) ||
+        !ShowsLogs(before.narration) || has_ring(now) != has_ring(before) ||
+        now.row_heads.size() != before.row_heads.size())
+        return;
+    for (std::size_t i = 0; i < now.row_heads.size(); ++i)
+        CHECK(Distance(now.row_heads[i], before.row_heads[i]) < 3);
+}
 
 // Turns the pages of one script, as a reader who gives no answers.
 class Reader {
@@ -163,7 +189,8 @@ class Reader {
             CHECK_FALSE(WordsIn(frame, "###log-rows").empty());
         Picture now{workspace_.saved_run().history().restart_count(),
                     workspace_.saved_run().history().position(), narration,
-                    views::LastRingLayout(ui_)};
+                    views::LastRingLayout(ui_),
+                    RowHeads(frame, workspace_.saved_run().cluster().servers().size())};
         // A slide's cluster is laid out offscreen.
         if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
             ui_.in_present_mode && narration.slide.view_id.empty() &&
@@ -192,6 +219,7 @@ class Reader {
         if (now.position.at < before->position.at) CHECK(says_back);
         if (narration.state == Narration::State::kEnded) return;
         if (narration.page != before->narration.page) CHECK_FALSE(says_new);
+        CheckLogsStay(now, *before);
         if (narration.visible_parts != before->narration.visible_parts ||
             now.ring.node_centers.size() != before->ring.node_centers.size())
             return;

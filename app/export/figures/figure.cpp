@@ -78,7 +78,6 @@ struct Shot {
     bool hides_messages = false;    // In the ring. A slide also hides the event in focus.
     bool has_client_lanes = false;  // In a sequence diagram, even if client cards are hidden.
     bool folds_logs = false;        // As in `FigureStep`.
-    bool has_red_annotations = true;
 };
 
 constexpr std::size_t kTimesMax = 26;
@@ -466,10 +465,7 @@ class FigureLayout {
             log_columns_ = panel.log_columns;
         }
         // A side run's states are not known yet, so reserve two lines of tallies below the logs.
-        if (shots_.front().run->narration().has_left_page()) {
-            log_columns_.tally_count = 2;
-            log_columns_.overwritten_servers.clear();
-        }
+        if (shots_.front().run->narration().has_left_page()) log_columns_.tally_count = 2;
         if (Has(views::ViewById("ring"))) ShowRingAllShots(slide_size_);
         FigureSteps result;
         for (const Shot& shot : shots_) {
@@ -706,7 +702,7 @@ class FigureLayout {
         views::FigurePanel panel{.log_columns = log_columns_};
         // Folded logs label their other marks themselves.
         if (shots_.front().folds_logs)
-            panel.log_columns = {.has_entries = log_columns_.has_entries};
+            panel.log_columns = {.has_bare_terms = log_columns_.has_bare_terms};
         return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
     }
 
@@ -881,11 +877,8 @@ class FigureLayout {
             render::DisplayList& drawing = *panels.emplace_back(std::move(panel_result.value()));
             hit_areas_.push_back(HitAreasOf(panel));
             panel.annotations = AnnotationsIn(unplaced_annotations);
-            const auto context = ContextFor(drawing);
-            render::Theme theme = context.theme;
-            if (!shot.has_red_annotations) theme.alarm = theme.text;
             const auto missed_annotations =
-                views::Annotate({theme, context.fonts}, drawing, panel_width, panel,
+                views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
                                 shot.run->cluster(), ui_.language);
             std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed_annotations,
@@ -945,7 +938,7 @@ class FigureLayout {
         };
         if (HasLogs() && HasLegend()) {
             draw_below(&views::DrawLogsLegend);
-        } else if (log_columns_.has_entries) {
+        } else if (log_columns_.has_bare_terms) {
             DrawParagraph(panels,
                           std::string(_("The number in an entry is its term.").In(ui_.language)),
                           {theme_.text_muted, theme_.font_size.tiny},
@@ -1169,7 +1162,6 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
         Shot& shot = shots.emplace_back(*step.run, options, ui.language);
         shot.earlier_cluster = earlier_cluster;
         shot.folds_logs = step.folds_logs;
-        shot.has_red_annotations = step.has_red_annotations;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);

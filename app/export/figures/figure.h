@@ -64,7 +64,6 @@ struct FigureStep {
     bool is_panel = false;  // Drawn beside the earlier steps, with new entries highlighted.
     // Draws the logs as in print, where they fold if the legend is hidden. Equal in all steps.
     bool folds_logs = false;
-    bool has_red_annotations = true;  // If false, annotations have the text color.
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

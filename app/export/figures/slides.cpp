@@ -817,8 +817,6 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     for (const SlideStep& step : steps) {
         wanted.push_back({step.run.get(), step.first_line, step.end_line,
                           IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
-        // A summary's annotations also mark successes, so they are not red.
-        wanted.back().has_red_annotations = step.summary == nullptr;
     }
     views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);

@@ -170,7 +170,7 @@ class LogFolder {
                 width = std::max(width, WidthOfCell(view_.Say(_("empty"))) - 6);
             if (log.base().index == last)
                 width = std::max(width, WidthOfCell(view_.Say(_("snapshot"))) + 4 - left);
-            if (first == last && Holds(log, first) && scene_.row.fonts.command > 0)
+            if (first == last && Holds(log, first) && scene_.row.fonts.size > 0)
                 width = std::max(width, std::min(WidthOfCell(CellOf(view_, *node, first).label),
                                                  shortened_width_));
         }

@@ -29,32 +29,84 @@ constexpr float kProgressMarkRoom = 12;  // The width for a mark before its text
 constexpr float kProgressTextStripMin = 0.9F;  // In a lower strip, the marks have no text.
 constexpr float kStateRuleIndent = 0.3F;  // Of the vertical line in the column of state machines.
 
-// Marks `box` if the user has selected `target`.
-void MarkSelection(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
-    if (view.IsSelected(target))
-        DrawSelection(view, canvas, target, box.Inset(-2 * view.theme.scale));
+// Points at the entries of `log` before index `end` that the page is about, or else at those that
+// are selected. Neighbors that the page is about share one pointer.
+void PointAtEntries(const View& view, Canvas& canvas, const PlacedLog& log, Index end,
+                    bool at_subjects) {
+    const LogRowLayout& row = log.row_layout;
+    const float margin = Clamp(row.cell_height * 0.05F, 2 * view.theme.scale, 4 * view.theme.scale);
+    const auto target_at = [&](Index index) {
+        return Target{TargetKind::kEntry, SlotOf(view.cluster, log.server->id()), index};
+    };
+    const auto is_subject = [&](Index index) {
+        return view.IsHighlighted(target_at(index)) && !view.IsSelected(target_at(index));
+    };
+    for (Index index = std::max(row.first_index, log.server->node().log().first_index());
+         index < end; ++index) {
+        if (is_subject(index) != at_subjects) continue;
+        Rect box = CellRect(view.theme, row, index);
+        while (index + 1 < end && at_subjects && is_subject(index + 1))
+            box = Union(box, CellRect(view.theme, row, ++index));
+        PointIfSubject(view, canvas, target_at(index), box.Inset(-margin),
+                       row.cell_height * kEntryCornerRadius + margin);
+    }
 }
 
-// Marks the entry in `box` if the lesson highlights it. A plain outline would mean "committed".
-// `tab_overhang` is set if the entry has a tab, which takes the place of the arrowhead.
-void MarkSubject(const View& view, Canvas& canvas, const Target& target, Rect box,
-                 std::optional<float> tab_overhang) {
-    const Theme& theme = view.theme;
-    if (!view.IsHighlighted(target) ||
-        std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
-        return;
-    NoteShown(view, LegendMark::kSubjectEntry);
-    box.min.y -= tab_overhang.value_or(0);
-    const float side = std::min(box.width(), box.height());
-    const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
-    for (const float layers : {1.0F, 2.0F, 3.0F}) {
-        canvas.StrokeRect(box.Inset(-width * layers), side * kEntryCornerRadius + width * layers,
-                          {theme.accent.WithAlpha(0.2F), width * layers});
+// Returns what to call the `lost` entries of a log, from the most complete name to the shortest.
+std::vector<std::string> NamesOfLostEntries(const View& view, const raft::Log& earlier_log,
+                                            const std::vector<Index>& lost, bool has_commands) {
+    constexpr std::size_t kNamedMax = 3;
+    std::vector<std::string> names;
+    const auto command = [&](Index index) { return CellOf(view, earlier_log.At(index)).label; };
+    const auto is_named = [&](Index index) { return !command(index).empty(); };
+    if (has_commands && lost.size() <= kNamedMax && std::ranges::all_of(lost, is_named))
+        names.push_back(raft::Join(lost, ", ", command));
+    const raft::Term term = earlier_log.At(lost.front()).term;
+    const std::string entries =
+        view.translator.Count(lost.size(), _("{n} entry"), _("{n} entries"));
+    if (view.Shows(Part::kTerms) && earlier_log.At(lost.back()).term == term) {
+        names.push_back(view.translator.Say(
+            _("{entries} of term {term}"), {{"entries", entries}, {"term", std::to_string(term)}}));
     }
-    if (tab_overhang) return;
-    const float size = std::max(side * 0.18F, 6 * theme.scale);
-    const Vec2 tip{box.center().x, box.min.y + size * 0.45F};
-    DrawArrowHead(canvas, tip - Vec2{0, 1}, tip, size, 0.8F, theme.text);
+    names.push_back(entries);
+    return names;
+}
+
+// Names the entries that `log` has just lost, after its last entry: "← replaced x=2".
+void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+    const LogRowLayout& row = log.row_layout;
+    const raft::Log& current = log.server->node().log();
+    const std::vector<Index> lost = row.earlier.LostIndexes(current);
+    if (lost.empty()) return;
+    const Index end = row.first_index + row.column_count;
+    const Vec2 at{ColumnLeftX(row, Clamp(current.last_index() + 1, row.first_index, end)) +
+                      scene.font_size * 0.6F,
+                  row.top_left.y + row.cell_height / 2};
+    const float width = scene.notes_right - at.x;
+    const std::string verb =
+        view.Say(lost.front() <= current.last_index() ? _("replaced", "before a command")
+                                                      : _("lost", "before a command"));
+    const TextStyle large{
+        view.theme.alarm,
+        Clamp(std::floor(row.cell_height * 0.42F), scene.font_size, 1.4F * scene.font_size),
+        FontKind::kSemiBold};
+    const auto fit = [&](const std::string& text) -> std::optional<TextStyle> {
+        const TextStyle style = FittedStyle(canvas, text, large, width, scene.font_size);
+        return WidthWithSubscripts(canvas, text, style) <= width ? std::optional(style)
+                                                                 : std::nullopt;
+    };
+    for (const std::string& name :
+         NamesOfLostEntries(view, *row.earlier.log, lost, row.fonts.size > 0)) {
+        const std::string line = raft::Join(std::array<std::string, 3>{"←", verb, name}, " ");
+        if (const auto style = fit(line)) return DrawWithSubscripts(canvas, at, line, *style);
+        const auto verb_style = fit(verb);
+        const auto name_style = fit(name);
+        if (!verb_style || !name_style || row.cell_height < 2 * scene.font_size) continue;
+        const TextStyle style = verb_style->size < name_style->size ? *verb_style : *name_style;
+        canvas.Text(at - Vec2{0, style.size / 2}, verb, style);
+        return DrawWithSubscripts(canvas, at + Vec2{0, style.size / 2}, name, style);
+    }
+    if (const auto style = fit(verb)) canvas.Text(at, verb, *style);
 }
 
 // A leader's head is solid, and a stale leader's has a rim, like their discs in the cluster.
@@ -97,7 +149,10 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
         DrawIcon(canvas, Icon::kWarning, {box.max.x + name_gap * 0.6F, y}, scene.font_size * 0.85F,
                  theme.alarm);
     }
-    MarkSelection(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
+    // The cluster picture points at the servers that a page is about.
+    const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
+    if (view.IsSelected(target))
+        PointIfSubject(view, canvas, target, box.Inset(-2 * theme.scale), style.padding * 2);
 }
 
 // Like `DrawRowHead`, without icons: the name and term, and below them any role except follower.
@@ -316,19 +371,15 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
         canvas.PushClip({{left, row.top_left.y - row.row_pitch},
                          {scene.right, row.top_left.y + row.row_pitch}});
     }
+    // These pointers lie below the bar of the commitIndex, and the dot of a choice above its entry.
+    PointAtEntries(view, canvas, placed_log, after_log, /*at_subjects=*/true);
     const std::size_t truncated_count = DrawLog(
         view, canvas, node, row,
         spans_fold ? std::optional(scene.entries_left() + theme.spacing.hairline) : std::nullopt);
     if (scene.shows_progress) DrawProgress(view, canvas, scene, placed_log, crossed_index);
-    for (Index index = std::max(row.first_index, node.log().first_index()); index < after_log;
-         ++index) {
-        const Target target{TargetKind::kEntry, SlotOf(view.cluster, node.id()), index};
-        const bool has_tab = row.earlier.IsLost(node.log(), index);
-        MarkSubject(view, canvas, target, CellRect(theme, row, index),
-                    has_tab ? std::optional(row.tab_overhang) : std::nullopt);
-        MarkSelection(view, canvas, target, CellRect(theme, row, index));
-    }
+    PointAtEntries(view, canvas, placed_log, after_log, /*at_subjects=*/false);
     if (scrolling) canvas.PopClip();
+    DrawLossNote(view, canvas, scene, placed_log);
     return truncated_count;
 }
 
@@ -337,13 +388,41 @@ void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
                     const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
     const Index last_index = placed_log.server->node().log().last_index();
-    // `DrawLog` writes "ends at index N" there instead.
+    // "ends at index N" or "replaced x=2" is written there instead.
     if (last_index > 0 && last_index < row.first_index) return;
+    if (!row.earlier.LostIndexes(placed_log.server->node().log()).empty()) return;
     for (Index index = std::max(last_index + 1, row.first_index);
          index < row.first_index + scene.slot_count; ++index) {
         const Rect box = CellRect(view.theme, row, index);
-        if (box.min.x >= scene.row.top_left.x) DrawEmptySlot(canvas, view.theme, box);
+        if (box.min.x < scene.row.top_left.x) continue;
+        DrawEmptySlot(canvas, view.theme, box);
+        view.ReportBackground(box);
     }
+}
+
+// Highlights the entries that have changed. Those of neighboring rows share one rim.
+void HighlightLogChanges(const View& view, Canvas& canvas, const LogScene& scene) {
+    const Theme& theme = view.theme;
+    const float height = scene.row.cell_height;
+    const float margin = Clamp(height * 0.14F, 3 * theme.scale, 7 * theme.scale);
+    const float radius = height * kEntryCornerRadius + margin;
+    std::vector<Rect> boxes;
+    for (const PlacedLog& log : scene.logs) {
+        for (const Rect& box :
+             ChangedBoxes(view, log.server->node(), log.row_layout, scene.entries_left())) {
+            const Rect padded = box.Inset(-margin);
+            const auto above = std::ranges::find_if(boxes, [&](const Rect& other) {
+                return other.min.x == padded.min.x && other.max.x == padded.max.x &&
+                       other.Inset(-margin).Overlaps(padded);
+            });
+            if (above == boxes.end()) {
+                boxes.push_back(padded);
+            } else {
+                *above = Union(*above, padded);
+            }
+        }
+    }
+    for (const Rect& box : boxes) HighlightChange(view, canvas, box, radius);
 }
 
 // Draws what lies behind the entries: the shading of rows, the empty slots and the highlights.
@@ -360,8 +439,7 @@ void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene)
         NoteShown(view, LegendMark::kShadedRow);
     }
     for (const PlacedLog& log : scene.logs) DrawEmptySlots(view, canvas, scene, log);
-    for (const PlacedLog& log : scene.logs)
-        HighlightLogChanges(view, canvas, log.server->node(), log.row_layout, scene.entries_left());
+    HighlightLogChanges(view, canvas, scene);
 }
 
 // Draws a partition between the rows if the rows of each side are adjacent. Returns whether they
@@ -659,13 +737,8 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
             DrawNext(canvas, theme, *mark, kProgressMarkSize * theme.scale);
     };
     if (!wraps) write_progress_marks();
-    if (const auto mark =
-            write(!wraps && view.app_state.step != nullptr && IsShown(view, LegendMark::kChange),
-                  view.Say(_("just changed")), size * 0.7F))
-        canvas.FillRect(Rect{*mark, *mark}.Inset(-0.4F * size), 2, theme.change_fill);
     if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))
-        HighlightChange(view, canvas, Rect{*mark, *mark}.Inset(-0.4F * size));
-    write(used_marks.has_lost_entries, view.Say(_("red, struck out: deleted")), 0);
+        HighlightChange(view, canvas, Rect{*mark, *mark}.Inset(-0.4F * size), size / 5);
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
@@ -676,7 +749,7 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
                        ? _("dashed: not known to be committed")
                        : _("solid: this server knows it is committed")),
           0);
-    write(used_marks.has_entries && view.Shows(Part::kTerms),
+    write(used_marks.has_bare_terms && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
     write(used_marks.has_truncated_commands,
           view.translator.Say(_("commands shortened or omitted")), 0);

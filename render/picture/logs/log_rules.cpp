@@ -367,7 +367,7 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
         sender != logs.end() && comparison.sender_log_index
             ? OutlineOf(theme, *sender, *comparison.sender_log_index, index_zero_width)
             : std::nullopt;
-    const Stroke stroke{comparison.check_result == VoteResponse::kNo ? theme.alarm : theme.text,
+    const Stroke stroke{comparison.check_result == VoteResponse::kNo ? theme.alarm : theme.accent,
                         theme.normal_stroke * 1.5F};
     const bool points_down = !from || from->min.y < to->min.y;
     const float gap_y = row.top_left.y - gap / 2 + (points_down ? 0 : row.row_pitch);
@@ -497,7 +497,7 @@ void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
     for (const PlacedLog& log : logs) {
         const raft::Log& entries = log.server->node().log();
         is_last_column &= entries.last_index() <= conflict.index &&
-                          !log.row_layout.earlier.IsLost(entries, conflict.index + 1);
+                          log.row_layout.earlier.LostIndexes(entries).empty();
         const bool is_violator = conflict.violators.contains(log.server->id());
         if (!is_violator && !conflict.witnesses.contains(log.server->id())) continue;
         const auto box = OutlineOf(theme, log, conflict.index, 0);

@@ -32,6 +32,7 @@ constexpr float kShortCommandPitch = 2.3F;     // Enough for "x=1".
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
 constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
+constexpr float kLossNoteWidth = 4.9F;         // For "replaced", above the name of an entry.
 constexpr float kFigureFooterHeight = 1.2F;    // The line below the rows of a figure.
 constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
 constexpr float kFoldedGridColumnCount = 9;    // The same for logs that do not fit.
@@ -65,18 +66,9 @@ Index FirstColumnOf(const View& view, const raft::Log& log) {
 
 // Notes in `columns` what the log of `server` has gained and lost since `earlier`.
 void NoteChanges(const Server& server, const EarlierLog& earlier, LogColumns& columns) {
-    constexpr Index kComparedMax = 1000;  // No picture has space for more.
-    if (earlier.log == nullptr) return;
     const raft::Log& log = server.node().log();
-    const Index last = std::max(log.last_index(), earlier.log->last_index());
-    for (Index index = last; index > last - std::min(last, kComparedMax); --index) {
-        columns.has_new_entries |= earlier.IsNew(log, index);
-        if (!earlier.IsLost(log, index)) continue;
-        columns.has_lost_entries = true;
-        columns.first_index = std::min(columns.first_index, index);
-        columns.last_index = std::max(columns.last_index, index);
-        if (index <= log.last_index()) columns.overwritten_servers.insert(server.id());
-    }
+    columns.has_new_entries |= earlier.IsNew(log, log.last_index());
+    columns.has_lost_entries |= !earlier.LostIndexes(log).empty();
 }
 
 // Returns whether the logs are a figure in the compact style of the Raft paper.
@@ -145,6 +137,7 @@ class LogLayouter {
         ChooseContent();
         ChooseTallies();
         if (!(style_.labels_in_place ? LayOutLabeledCells() : LayOutCells())) return std::nullopt;
+        columns_.has_bare_terms |= HasBareTerms();
         PlaceRows();
         PlaceHeaderAndFooter();
         return std::move(scene_);
@@ -183,7 +176,7 @@ class LogLayouter {
         if (row.column_count > kIndexesMax) return CheckTermsFit();
         LayOutRows();
         row.column_pitch = kPrintedTermPitch;
-        row.fonts = {.command = shows_commands_ ? scene_.font_size : 0, .stresses_command = true};
+        row.fonts = {.size = shows_commands_ ? scene_.font_size : 0, .shortens_command = true};
         const RowHeadStyle& head =
             scene_.head_style = {{theme_.text, scene_.font_size, FontKind::kSemiBold},
                                  {theme_.text_muted, scene_.font_size},
@@ -223,7 +216,7 @@ class LogLayouter {
             columns_.last_index =
                 std::max(columns_.last_index, scene_.comparison->receiver_log_index);
         if (scene_.scrolls) {
-            is_about_progress_ = AsksForProgress(view_);
+            is_about_progress_ = AsksForProgress(view_) || KeepsRoomForProgress();
             scene_.shows_progress =
                 is_about_progress_ || (view_.Shows(Part::kProgress) && style_.shows_progress);
         } else {
@@ -240,6 +233,15 @@ class LogLayouter {
                      std::max(scene_.last_index, view_.cluster.omitted_entry_count() + 1));
     }
 
+    // Returns whether to leave room for the marks that another page of this example shows.
+    [[nodiscard]] bool KeepsRoomForProgress() const {
+        constexpr float kRowHeightMin = 4.5F;  // In font sizes, for an entry and the marks.
+        const auto rows = static_cast<float>(columns_.row_count + 1);
+        return style_.stretches_entries &&
+               area_.height() >= rows * kRowHeightMin * scene_.font_size &&
+               ExampleShows(view_, Part::kProgress);
+    }
+
     // Reserves lines for the tallies if there is room, so that a new tally does not move the rows.
     void ChooseTallies() {
         constexpr std::size_t kLinesMax = 5;
@@ -252,16 +254,17 @@ class LogLayouter {
         line_count = std::min(columns_.tally_count, kLinesMax);
         const float line_height = scene_.font_size * kTallyLineHeight;
         tallies_height_ = static_cast<float>(line_count) * line_height;
-        if (!scene_.scrolls || !has_tallies) return;
+        // Another page of a lesson may have tallies.
+        if (!scene_.scrolls || !(has_tallies || style_.stretches_entries)) return;
         const float rows_height =
             static_cast<float>(columns_.row_count) * kNormalCellHeight * (1 + kRowGapMin);
         const float spare_height =
             area_.height() - (rows_height + 3 * kIndexRowHeight) * scene_.font_size;
-        const bool is_large =
-            style_.stretches_entries || (style_.has_large_terms && style_.shows_controls);
-        const float large_height = line_height * (style_.has_large_terms ? 1.1F : 1.3F);
+        const bool is_projected = style_.has_large_entries && style_.shows_controls;
+        const float large_height =
+            line_height * (style_.has_large_entries || style_.stretches_entries ? 1.1F : 1.3F);
         const float free_lines =
-            Clamp(std::floor(spare_height / large_height), 0.0F, is_large ? 1.0F : 2.0F);
+            Clamp(std::floor(spare_height / large_height), 0.0F, is_projected ? 1.0F : 2.0F);
         line_count = std::max(line_count, static_cast<std::size_t>(free_lines));
         // In a low panel, leave most of the height to the rows.
         while (line_count > 2 && static_cast<float>(line_count) * line_height > area_.height() / 3)
@@ -315,6 +318,12 @@ class LogLayouter {
         // For the bracket of a conflict.
         if (!view_.cluster.violations().empty() && !IsAnnotatedFigure(view_))
             columns_.bracket_width = std::max(columns_.bracket_width, 1.6F * scene_.font_size);
+        if (columns_.has_lost_entries) {
+            // Low cells have no room for a second line.
+            const bool is_one_line = is_printed_ && SettingsOf(view_).hides_commands;
+            const float width = (is_one_line ? 2 : 1) * kLossNoteWidth * scene_.font_size;
+            columns_.bracket_width = std::max(columns_.bracket_width, width);
+        }
         MeasureAnnotations(view_, metrics_, columns_);
     }
 
@@ -327,6 +336,17 @@ class LogLayouter {
             }
         }
         return false;
+    }
+
+    // Returns whether some entries show their term as a mere number, which the key must explain.
+    [[nodiscard]] bool HasBareTerms() const {
+        const bool has_room = shows_commands_ &&
+                              scene_.row.cell_height >= kStackedHeightMin * scene_.font_size &&
+                              scene_.row.column_pitch >= kCommandPitchMin * scene_.font_size;
+        return std::ranges::any_of(ShownSlots(view_), [&](Slot slot) {
+            const raft::Log& log = view_.cluster.servers()[slot].node().log();
+            return !log.empty() && (!has_room || log.At(log.first_index()).is_bare());
+        });
     }
 
     // Moves `value` toward `target`, and returns it. It has arrived once it is within `tolerance`.
@@ -375,20 +395,6 @@ class LogLayouter {
                   row.cell_height * (1 + kRowGapMax) + scene_.progress_strip_height);
     }
 
-    // Returns the extra height above a row for the tabs of overwritten entries, if they need any.
-    [[nodiscard]] float WantedTabRoom() const {
-        // The least cell height, in font sizes, for a tab and the new entry's text. On a slide, the
-        // term alone is enough, because all slides of the run would get the extra height.
-        const float height_min = columns_.slide_size.x > 0 ? 1.8F : shows_commands_ ? 3.2F : 2.4F;
-        const bool can_spare = scene_.row.cell_height >= scene_.font_size * height_min;
-        if (can_spare || columns_.overwritten_servers.empty()) return 0;
-        // A gap above the tab shows which row it belongs to. A progress strip serves as that gap.
-        const float gap = theme_.spacing.hairline;
-        // In a window, the marks may fill that strip.
-        const float overlap = scene_.scrolls ? 0 : gap;
-        return scene_.font_size * kTabHeight + (scene_.shows_progress ? -overlap : gap);
-    }
-
     // Sets the heights of a window's title and footer, and returns what they leave to the rows.
     float DivideWindow() {
         const float font_size = scene_.font_size;
@@ -418,45 +424,37 @@ class LogLayouter {
     void LayOutRows() {
         LogRowLayout& row = scene_.row;
         const float font_size = scene_.font_size;
-        const auto tabbed_rows = static_cast<float>(columns_.overwritten_servers.size());
         // The line below the rows of a slide describes a comparison.
         const float height = scene_.scrolls
                                  ? DivideWindow()
                                  : columns_.slide_size.y -
                                        font_size * (kIndexRowHeight + kFigureFooterHeight) -
                                        tallies_height_;
-        float tab_room = 0;
         if (is_printed_) {
             row.cell_height = shows_commands_ ? kPrintedCellHeight : kPrintedTermHeight;
             if (style_.labels_in_place) row.cell_height = kLabeledCellHeight;
-            row.fonts.min_term = theme_.font_size.small;
+            term_font_size_ = theme_.font_size.small;
             if (scene_.shows_progress)
                 scene_.progress_strip_height =
                     style_.labels_in_place ? font_size : kPrintedStripHeight;
             row.row_pitch = row.cell_height + scene_.progress_strip_height + kPrintedRowGap;
-            tab_room = WantedTabRoom();
         } else {
-            const bool has_large_terms = style_.has_large_terms || !scene_.scrolls;
+            const bool has_large_entries = style_.has_large_entries || !scene_.scrolls;
             // The rows of a video may be lower, because nobody can scroll them.
             const bool is_video = scene_.scrolls && !style_.shows_controls;
             const float min_height = font_size * kCellHeightMin * (is_video ? 0.7F : 1);
             const float preferred_height =
-                font_size * (has_large_terms ? kProjectedCellHeight : kNormalCellHeight);
+                font_size * (has_large_entries ? kProjectedCellHeight : kNormalCellHeight);
             const float max_height =
                 scene_.scrolls ? Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
                                        font_size * kProjectedCellHeight, font_size * 7)
                                : font_size * 5;
-            row.fonts.min_term = has_large_terms ? font_size * kProjectedDigitSize : 0;
+            term_font_size_ = has_large_entries ? font_size * kProjectedDigitSize : 0;
             FitRows(height, min_height, preferred_height, max_height);
-            tab_room = WantedTabRoom();
-            FitRows(height - tab_room * tabbed_rows, min_height, preferred_height, max_height);
         }
-        row.tab_font_size = std::max(font_size, std::floor(row.cell_height * 0.25F));
-        row.tab_overhang = font_size * (tab_room > 0 ? kTabHeight : 0.22F);
         row.cell_height = EaseToward(motion_.cell_height, row.cell_height, 0.3F);
         row.row_pitch = EaseToward(motion_.row_pitch, row.row_pitch, 0.1F);
-        scene_.rows_height = row.row_pitch * static_cast<float>(columns_.row_count) +
-                             EaseToward(motion_.tab_room, tab_room, 0.1F) * tabbed_rows;
+        scene_.rows_height = row.row_pitch * static_cast<float>(columns_.row_count);
         PlaceBody(height);
     }
 
@@ -472,7 +470,7 @@ class LogLayouter {
                     (scene_.is_paper_style || style_.labels_in_place ? 1.3F : kIndexRowHeight);
             return;
         }
-        const bool centers_rows = style_.stretches_entries || style_.has_large_terms;
+        const bool centers_rows = style_.stretches_entries || style_.has_large_entries;
         const float vertical_margin =
             centers_rows ? std::max(height - scene_.rows_height, 0.0F) / 2 : 0;
         scene_.body = {{area_.min.x, std::round(area_.min.y + title_height_ + vertical_margin +
@@ -482,11 +480,14 @@ class LogLayouter {
         scene_.row.top_left.y = scene_.body.min.y + font_size / 2;
         scene_.left = area_.min.x + theme_.spacing.medium;
         scene_.right = area_.max.x - theme_.spacing.medium;
-        if (!HasStateColumn(view_)) return;
+        const bool keeps_room = style_.stretches_entries && ExampleShows(view_, Part::kValues) &&
+                                !ExampleShows(view_, Part::kSessions);
+        if (!HasStateColumn(view_) && !keeps_room) return;
         // Its width does not depend on the values, so that a write moves no entry.
         const float share = style_.stretches_entries ? 0.19F : 0.17F;
-        scene_.state_width = std::max(area_.width() * share, kStateWidthMin * font_size);
-        scene_.right = scene_.body.max.x - scene_.state_width;
+        const float state_width = std::max(area_.width() * share, kStateWidthMin * font_size);
+        if (HasStateColumn(view_)) scene_.state_width = state_width;
+        scene_.right = scene_.body.max.x - state_width;
         if (scene_.rows_height > scene_.body.height())
             scene_.right -= theme_.spacing.medium;  // For the scroll bar.
     }
@@ -524,12 +525,11 @@ class LogLayouter {
                2 * style.padding;
     }
 
-    // Returns the pitch at which the highest term has the font size `CellFonts::min_term`.
+    // Returns the pitch at which the highest term has the font size `term_font_size_`.
     [[nodiscard]] float PitchForTerms() const {
         const LogRowLayout& row = scene_.row;
         constexpr float kShareOfPitch = 0.73F;
-        const TextStyle style{
-            {}, std::min(row.fonts.min_term, row.cell_height), FontKind::kSemiBold};
+        const TextStyle style{{}, std::min(term_font_size_, row.cell_height), FontKind::kSemiBold};
         const std::string widest(std::to_string(view_.cluster.highest_term()).size(), '0');
         return metrics_.MeasureText(widest, style).x / kShareOfPitch;
     }
@@ -592,12 +592,11 @@ class LogLayouter {
         const float available =
             area_.max.x - row.top_left.x - theme_.spacing.hairline - columns_.state_width;
         row.column_pitch = FigurePitch(available, static_cast<float>(row.column_count));
-        row.fonts.command = shows_commands_ ? scene_.font_size : 0;
-        if (!is_printed_ && shows_commands_) FitCommands(row, scene_.font_size);
+        row.fonts = {.size = shows_commands_ ? scene_.font_size : 0};
         const float end = ColumnLeftX(row, row.first_index + row.column_count);
         scene_.right =
             std::min(end + columns_.bracket_width + theme_.spacing.hairline, area_.max.x);
-        scene_.state_left = scene_.right;
+        scene_.notes_right = scene_.state_left = scene_.right;
         scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
     }
 
@@ -646,23 +645,32 @@ class LogLayouter {
         return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F : 0);
     }
 
-    // Centers the logs. The columns that an example is likely to add are counted in advance, so
-    // that a new entry rarely moves the others.
-    void Center(float columns, float margin_width) {
+    // Narrows `pitch` for a lesson, and centers its `count` columns and the margin after them. It
+    // leaves room for a few more entries and for a note, so that neither moves the logs.
+    [[nodiscard]] float CenterColumns(float pitch, float count, float margin_width) {
+        constexpr float kPlannedCountMin = 4;
         LogRowLayout& row = scene_.row;
-        const std::size_t given_length = SettingsOf(view_).given_log_length;
-        const std::size_t expected_length = given_length > 0 ? given_length + 1 : 3;
-        const float spare_width = scene_.right - row.top_left.x - columns * row.column_pitch;
-        float unused_width =
-            std::max(static_cast<float>(expected_length) - columns, 0.0F) * row.column_pitch;
-        // Reserve nothing if those columns cannot fit, unless a state column must stay in place.
-        if (unused_width > spare_width && scene_.state_width == 0) unused_width = 0;
-        const float margin =
-            std::max(std::min((spare_width - unused_width) / 2, spare_width - margin_width), 0.0F);
-        const float shift = std::round(EaseToward(motion_.left_margin, margin, 0.3F));
+        const float available = scene_.right - row.top_left.x;
+        const float planned_count =
+            std::max(static_cast<float>(SettingsOf(view_).given_log_length + 1), kPlannedCountMin);
+        const float legible_pitch = std::max(PitchForCommands(), LegiblePitch());
+        const float planned_margin =
+            Clamp(available - planned_count * legible_pitch, 0.0F,
+                  ExampleShows(view_, Part::kValues) ? 0 : kAnnotationWidth * scene_.font_size);
+        pitch =
+            std::min(pitch, std::max((available - planned_margin) / planned_count, legible_pitch));
+        const float width =
+            std::max(planned_count * pitch + planned_margin, count * pitch + margin_width);
+        const float shift = std::round(
+            EaseToward(motion_.left_margin, std::max(available - width, 0.0F) / 2, 0.3F));
         scene_.left += shift;
-        scene_.right -= std::max(shift - margin_width, 0.0F);
+        scene_.right -= shift;
         row.top_left.x += shift;
+        // Without slots, empty logs would be a mere column of names.
+        if (AreAllLogsEmpty(view_))
+            scene_.slot_count =
+                static_cast<Index>(std::min(planned_count, available / pitch + 0.01F));
+        return pitch;
     }
 
     // Returns the width that is wanted after the logs: for the texts of annotations, or
@@ -671,8 +679,6 @@ class LogLayouter {
         const auto has_text = [](const auto* annotation) { return !annotation->text.empty(); };
         if (std::ranges::any_of(view_.app_state.annotations, has_text))
             return kAnnotationWidth * scene_.font_size;
-        if (style_.stretches_entries && scene_.state_width == 0 && view_.Shows(Part::kCommit))
-            return 5 * scene_.font_size;
         return view_.cluster.violations().empty() ? 0 : 2 * scene_.font_size;
     }
 
@@ -715,7 +721,9 @@ class LogLayouter {
             std::max({shows_all ? count * kShowAllPitch * theme_.scale : 0,
                       has_grid ? (fits ? count : kFoldedColumnsMin) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
-        const float margin_width = Clamp(available - needed_width, 0.0F, WantedMargin());
+        const float margin_min = columns_.has_lost_entries ? kLossNoteWidth * font_size : 0;
+        const float margin_width =
+            std::max(std::min(available - needed_width, WantedMargin()), margin_min);
         available -= margin_width;
         // The terms of a draw-only cluster may decrease, which folding does not support.
         if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
@@ -742,15 +750,17 @@ class LogLayouter {
         const float max_pitch =
             has_grid ? grid_width / slots
                      : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
-        row.column_pitch =
-            EaseToward(motion_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);
-        if (!has_grid) Center(columns, margin_width);
+        scene_.notes_right = scene_.right;
+        float pitch = std::min(available / columns, max_pitch);
+        if (!has_grid) pitch = CenterColumns(pitch, columns, margin_width);
+        row.column_pitch = EaseToward(motion_.column_pitch, pitch, 0.1F);
+        if (scene_.state_width > 0) scene_.notes_right = scene_.right;
         scene_.state_left = scene_.right;
         row.cell_height = std::min(row.cell_height, std::max(row.column_pitch * kHeightPerPitchMax,
                                                              font_size * kProjectedCellHeight));
         if (!shows_commands_) return;
-        FitCommands(row, font_size);
+        row.fonts = {.size = font_size};
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
                                 row.column_pitch < row.cell_height + font_size * kCommandPitchMin;
         if (style_.stretches_entries && is_cramped) ShrinkCommands();
@@ -791,11 +801,11 @@ class LogLayouter {
         const bool fits_beside = row.column_pitch + 0.5F >= PitchForCommands();
         row.fonts.min_command =
             Clamp(std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
-        row.fonts.command = fits_beside ? BesideFontSize() : row.fonts.min_command;
+        row.fonts.size = fits_beside ? BesideFontSize() : row.fonts.min_command;
         // If two lines do not fit, lower the cell until the command fits beside the term.
         const float height = CellRect(theme_, row, row.first_index).width() -
-                             kBesideWidthMin * row.fonts.command - 0.1F;
-        if (row.cell_height < kStackedHeightMin * row.fonts.command &&
+                             kBesideWidthMin * row.fonts.size - 0.1F;
+        if (row.cell_height < kStackedHeightMin * row.fonts.size &&
             height >= font_size * kCellHeightMin)
             row.cell_height = std::min(row.cell_height, height);
     }
@@ -882,10 +892,6 @@ class LogLayouter {
         LogRowLayout row = scene_.header_row =
             scene_.scrolls ? ScrolledRow(scene_.row) : scene_.row;
         const Index end = row.first_index + row.column_count;
-        // In print, only this panel's tabs get room, since an empty gap looks like a partition.
-        // Slides share that room, so that their rows do not move.
-        if (is_printed_) MeasureLogs(view_, own_columns_);
-        const LogColumns& tabs = is_printed_ ? own_columns_ : columns_;
         ForgetAnchors();
         std::vector<Slot> slots = ShownSlots(view_);
         const std::vector<std::size_t> sides =
@@ -896,7 +902,6 @@ class LogLayouter {
             const Server& server = view_.cluster.servers()[slot];
             if (!scene_.logs.empty() && side_of(slot) != side_of(slots[scene_.logs.size() - 1]))
                 row.top_left.y += kPartitionRoom;
-            if (tabs.overwritten_servers.contains(server.id())) row.top_left.y += motion_.tab_room;
             row.earlier = earlier_logs[slot];
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
@@ -964,6 +969,7 @@ class LogLayouter {
     const bool is_printed_ = style_.shared_log_columns != nullptr && columns_.slide_size.x == 0;
     bool is_about_progress_ = false;  // matchIndex and nextIndex are the subject, and so are large.
     float tallies_height_ = 0;
+    float term_font_size_ = 0;  // The least for a term that is alone in its cell; 0 for any.
     bool shows_commands_ = true;
     float title_height_ = 0;   // 0 if there is no title.
     float footer_height_ = 0;  // 0 if there is no footer.
@@ -998,7 +1004,6 @@ void MeasureLogs(const View& view, LogColumns& columns) {
         if (log.last_index() > 0 || view.style.shared_log_columns == nullptr)
             columns.first_index = std::min(columns.first_index, FirstColumnOf(view, log));
         columns.last_index = std::max(columns.last_index, log.last_index());
-        columns.has_entries |= log.last_index() > 0 && view.Shows(Part::kTerms);
         columns.has_outlines |= log.last_index() > 0 && !HidesCommitment(view);
         columns.has_dashed_entries |= IsDashed(view, node, log.last_index());
         columns.has_commit_mark |= node.commit_index() > 0 && view.Shows(Part::kCommit);

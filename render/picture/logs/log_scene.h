@@ -32,9 +32,10 @@ struct RowHeadStyle {
 
 // Lengths are in pixels. The pointers are valid as long as the view's cluster does not change.
 struct LogScene {
-    float font_size = 0;  // Of indexes and the key.
-    float left = 0;       // The left edge of the servers' names.
-    float right = 0;      // The right edge of the room for entries.
+    float font_size = 0;    // Of indexes and the key.
+    float left = 0;         // The left edge of the servers' names.
+    float right = 0;        // The right edge of the room for entries.
+    float notes_right = 0;  // The same for the names of lost entries, which follow a log.
 
     // ---- From top to bottom ----
     Rect title{};      // Without height if there is none.
@@ -100,7 +101,6 @@ struct LogMotion {
 
     float cell_height = 0;
     float row_pitch = 0;
-    float tab_room = 0;
     float column_pitch = 0;
     float head_width = 0;
     float left_margin = 0;

@@ -329,7 +329,6 @@ void DrawLogsLegend(const View& view, const Rect& area) {
         LogColumns own;
         MeasureLogs(view, own);
         used_marks.has_shaded_rows = own.has_shaded_rows;
-        used_marks.has_lost_entries = own.has_lost_entries;
     }
     DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny, used_marks,
                 /*wraps=*/true);

@@ -18,6 +18,7 @@
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/types/print.h"
 #include "render/picture/parts/shapes.h"
+#include "render/picture/parts/symbols.h"
 #include "render/picture/picture.h"
 #include "render/widgets/icons.h"
 
@@ -989,7 +990,8 @@ class Annotator {
         }
     }
 
-    // Draws a box around each of `rects`, and grows the rectangle to that box.
+    // Draws a box around each of `rects`, and grows the rectangle to that box. Except in print, the
+    // box is the pointer.
     void DrawBoxes(std::vector<Rect>& rects) {
         // Servers on the ring are discs, with a timer around them.
         for (Rect& rect : rects) {
@@ -999,8 +1001,12 @@ class Annotator {
                     margin = std::max(margin, anchor.box.width() * (kTimerRadiusFactor - 1) * 0.7F);
             }
             rect = rect.Inset(-margin);
-            display_list_.StrokeRect(rect, theme_.corner_radius_small,
-                                     {theme_.alarm, theme_.normal_stroke});
+            if (theme_.alarm == theme_.accent) {
+                DrawPointer(display_list_, theme_, rect, theme_.corner_radius);
+            } else {
+                display_list_.StrokeRect(rect, theme_.corner_radius_small,
+                                         {theme_.alarm, theme_.normal_stroke});
+            }
         }
     }
 
@@ -1338,6 +1344,7 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     // Where faults are labeled in red, a red mark would be read as one.
     Theme theme = ui_context.theme;
     if (panel.labels_in_place) theme.alarm = theme.text;
+    if (panel.is_slide) theme.alarm = theme.accent;
     const UiContext inked_context{theme, ui_context.fonts};
     Annotator annotator(inked_context, display_list, width, panel, language,
                         ui_context.theme.alarm);
@@ -1398,7 +1405,7 @@ void DrawAnnotated(const View& view, Theme theme, const std::function<void(const
         // Notes wrap at a width that is proportional to the scale.
         theme.scale = theme.font_size.tiny / FontSizes().body;
     }
-    if (!style.has_red_annotations) theme.alarm = theme.text;
+    theme.alarm = theme.accent;  // The color of the pointer. Red would be read as a fault.
     // A target that is scrolled out of view or in a closed panel is no error here.
     const UiContext ui_context{theme, view.fonts};
     Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel, view.ui.language,

@@ -71,7 +71,7 @@ void NameConfiguration(const View& view, const raft::Configuration& configuratio
         cell.short_label = view.Say(_("learner"));
         cell.label = cell.short_label + " " + ServerRanges(view, configuration.learners);
         // A lesson has wide cells, and its text refers to the voters.
-        if (view.style.stretches_entries && !view.style.has_large_terms)
+        if (view.style.stretches_entries && !view.style.has_large_entries)
             cell.label = voters + " + " + cell.label;
         return;
     }
@@ -256,6 +256,10 @@ bool AsksQuestion(const View& view) {
            narration.played_server.has_value();
 }
 
+bool ExampleShows(const View& view, raft::sim::ScreenPart part) {
+    return std::ranges::count(view.app_state.narration.example_parts, part) > 0;
+}
+
 std::optional<Micros> FinishedDuration(const View& view) {
     constexpr Micros kPlaybackMs = 5'000;
     if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
@@ -434,9 +438,11 @@ std::string SerialSuffix(const View& view, std::uint64_t serial) {
 
 EntryCell CellOf(const View& view, const raft::Entry& entry) {
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
-    EntryCell cell{.term = entry.term,
-                   .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
-                   .has_outline = !HidesCommitment(view) && !view.style.labels_in_place};
+    EntryCell cell{
+        .term = entry.term,
+        .term_name = view.translator.Say(_("term {term}"), {{"term", std::to_string(entry.term)}}),
+        .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
+        .has_outline = !HidesCommitment(view) && !view.style.labels_in_place};
     if (const raft::Configuration* const configuration = entry.configuration()) {
         NameConfiguration(view, *configuration, !configuration->learners.empty(), cell);
     } else if (!entry.is_bare()) {

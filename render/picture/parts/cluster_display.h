@@ -19,6 +19,7 @@ struct EntryCell {
     raft::Term term = 0;
     std::string label{};        // "x=1", or for a configuration "C_new S1–S3,S5".
     std::string short_label{};  // One word for a cell too narrow for `label`; empty for a command.
+    std::string term_name{};    // "term 2", for a cell that has room for more than the number.
     bool is_known_committed = false;  // This server's commitIndex has reached it.
     bool is_durable = true;           // False until the entry is durable on this server's disk.
     bool was_skipped = false;         // This server's state machine did not execute its command.
@@ -78,6 +79,8 @@ struct PartitionSide {
 // Returns whether the lesson asks a question. Also true during the feedback on an answer, so that
 // the picture stays as it was.
 [[nodiscard]] bool AsksQuestion(const View& view);
+// Returns whether any page of a lesson shows `part` beside the current cluster.
+[[nodiscard]] bool ExampleShows(const View& view, raft::sim::ScreenPart part);
 // Returns how long a finished item, such as a request, stays visible, in simulated time: a few
 // seconds of playback. Returns nullopt in a lesson or a figure, whose text may refer to the item.
 [[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);

@@ -16,101 +16,111 @@ namespace {
 
 using raft::Index;
 
-constexpr float kDigitHeight = 0.6F;        // Divided by the font size.
-constexpr float kStackedTextShare = 0.83F;  // Of a cell's height, for the term and the command.
-constexpr float kShortenedTextMargin = 3;   // Pixels that a shortened command or state leaves free.
+constexpr float kShortenedTextMargin = 3;  // Pixels that a shortened command or state leaves free.
 
-// Draws the command of `cell` around `at`, or else its kind. Returns whether the command fit.
-bool DrawCommand(Canvas& canvas, const EntryCell& cell, Vec2 at, float width,
-                 const TextStyle& full_style, float min_size) {
+// What a cell says about its command.
+struct CommandText {
+    std::string text{};
+    float font_size = 0;
+};
+
+// Returns the command of `cell`, or else its kind, as large as fits in `width` up to `max_size`.
+std::optional<CommandText> FitCommand(Canvas& canvas, const EntryCell& cell, const CellFonts& fonts,
+                                      float width, float max_size) {
+    const float min_size =
+        std::min(fonts.min_command > 0 ? fonts.min_command : fonts.size, max_size);
+    const float margin = std::max(width - 2 * fonts.size, 0.0F) / 4;  // A small cell has none.
+    TextStyle style{{}, max_size, FontKind::kSemiBold};
     for (const std::string* const text : {&cell.label, &cell.short_label}) {
         if (text->empty()) continue;
-        const TextStyle style = FittedStyle(canvas, *text, full_style, width * 0.94F, min_size);
-        if (style.size == min_size && WidthWithSubscripts(canvas, *text, style) > width) continue;
-        DrawWithSubscripts(canvas, at, *text, style);
-        return text == &cell.label;
+        const TextStyle fitted = FittedStyle(canvas, *text, style, width - margin, min_size);
+        if (WidthWithSubscripts(canvas, *text, fitted) <= width) return {{*text, fitted.size}};
     }
-    return cell.label.empty();
+    if (!fonts.shortens_command) return std::nullopt;
+    style.size = min_size;
+    return {{Ellipsize(canvas, cell.label, style, width), min_size}};
 }
 
-// Strikes out the text around `at` if the state machine has skipped the entry.
-void StrikeIfSkipped(Canvas& canvas, const Theme& theme, const EntryCell& cell, Vec2 at,
-                     float width) {
+// Draws `command` around `at`, struck out if the state machine has skipped it.
+void DrawCommand(Canvas& canvas, const Theme& theme, const EntryCell& cell,
+                 const CommandText& command, Vec2 at) {
+    const TextStyle style{theme.text_on_term, command.font_size, FontKind::kSemiBold,
+                          Align::kCenter};
+    DrawWithSubscripts(canvas, at, command.text, style);
     if (!cell.was_skipped) return;
-    const Vec2 half{width * 0.45F, 0};
-    canvas.Line(at - half, at + half, {theme.text_on_term, theme.normal_stroke});
+    const Vec2 half{WidthWithSubscripts(canvas, command.text, style) / 2 + theme.thin_stroke, 0};
+    canvas.Line(at - half, at + half, {style.color, theme.normal_stroke});
 }
 
-// Draws `term` in small print above the command of `cell`. Returns whether the command fit.
-bool DrawStressedCommand(Canvas& canvas, const Theme& theme, const std::string& term,
-                         const EntryCell& cell, const Rect& box) {
-    TextStyle style{theme.text_on_term, theme.font_size.tiny, FontKind::kRegular, Align::kCenter};
-    const Vec2 half_line{0, style.size * 0.46F};
-    canvas.Text(box.center() - half_line, term, style);
-    style.font = FontKind::kSemiBold;
-    const Vec2 at = box.center() + half_line;
-    const auto fits = [&](const std::string& text) {
-        return !text.empty() && WidthWithSubscripts(canvas, text, style) <= box.width();
-    };
-    if (cell.label.empty() || fits(cell.label) || fits(cell.short_label))
-        return DrawCommand(canvas, cell, at, box.width(), style, style.size);
-    DrawWithSubscripts(canvas, at,
-                       Ellipsize(canvas, cell.label, style, box.width() - kShortenedTextMargin),
-                       style);
-    return false;
-}
-
-// Draws the text of `DrawEntry`. The place of the term does not depend on whether the command fits.
-bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
-                  const CellFonts& fonts, Color color) {
+// Draws the command of `cell` below `terms`, or below the shorter `number`. Returns what it wrote
+// of the command; if that is nothing, it has drawn nothing.
+std::optional<CommandText> DrawStacked(Canvas& canvas, const Theme& theme, const EntryCell& cell,
+                                       const std::string& number, const Rect& box,
+                                       const CellFonts& fonts) {
     const float height = box.height();
-    Vec2 label_at = box.center();
-    float label_width = box.width() - 2 * theme.normal_stroke;
+    const float width = box.width() - 2 * theme.thin_stroke;
+    const float term_size =
+        std::max(fonts.size, std::floor(std::min(height * 0.26F, width * 0.24F)));
+    const float line_height =
+        Clamp(height * 0.92F - term_size, term_size, std::max(height * 0.46F, 1.4F * fonts.size));
+    auto command = FitCommand(canvas, cell, fonts, width, std::floor(line_height));
+    if (!command) return std::nullopt;
+    const TextStyle style{theme.text_on_term,
+                          std::min(term_size, std::max(command->font_size, fonts.size)),
+                          FontKind::kRegular, Align::kCenter};
+    const bool has_name =
+        !cell.term_name.empty() &&
+        canvas.MeasureText(cell.term_name, style).x + kShortenedTextMargin <= width;
+    canvas.Text(box.center() - Vec2{0, line_height * 0.47F}, has_name ? cell.term_name : number,
+                style);
+    DrawCommand(canvas, theme, cell, *command, box.center() + Vec2{0, term_size * 0.45F});
+    return command;
+}
+
+// Like `DrawStacked`, with the command to the right of the term's `number`.
+std::optional<CommandText> DrawSideBySide(Canvas& canvas, const Theme& theme, const EntryCell& cell,
+                                          const std::string& number, const Rect& box,
+                                          const CellFonts& fonts) {
+    const TextStyle style{theme.text_on_term, fonts.size};
+    const Vec2 term_at{box.min.x + box.height() * 0.18F, box.center().y};
+    const float left = term_at.x + canvas.MeasureText(number, style).x;
+    const float max_size = std::max(fonts.size, std::floor(box.height() * 0.75F));
+    auto command =
+        FitCommand(canvas, cell, fonts, box.max.x - left - kShortenedTextMargin, max_size);
+    if (!command) return std::nullopt;
+    canvas.Text(term_at, number, style);
+    DrawCommand(canvas, theme, cell, *command, {(left + box.max.x) / 2, term_at.y});
+    return command;
+}
+
+// Draws the text of `DrawEntry`.
+bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
+                  const CellFonts& fonts) {
+    const float height = box.height();
+    const std::string number = std::to_string(cell.term);
+    std::optional<CommandText> command;
     if (!cell.shows_term) {
         const float size = std::max(std::min(height * 0.5F, box.width() * 0.46F),
                                     std::min(theme.font_size.body, height));
-        StrikeIfSkipped(canvas, theme, cell, label_at, label_width);
-        return DrawCommand(canvas, cell, label_at, label_width,
-                           {color, std::round(size), FontKind::kSemiBold, Align::kCenter}, 1);
+        command = FitCommand(canvas, cell, {.size = 1}, box.width() - kShortenedTextMargin,
+                             std::round(size));
+        if (command) DrawCommand(canvas, theme, cell, *command, box.center());
+    } else if (!cell.label.empty() && fonts.size > 0) {
+        if (fonts.shortens_command || height >= kStackedHeightMin * fonts.size) {
+            command = DrawStacked(canvas, theme, cell, number, box, fonts);
+        } else if (height >= fonts.size && box.width() >= height + kBesideWidthMin * fonts.size) {
+            command = DrawSideBySide(canvas, theme, cell, number, box, fonts);
+        }
     }
-    const float command_size = cell.label.empty() ? 0 : fonts.command;
-    if (fonts.stresses_command && command_size > 0)
-        return DrawStressedCommand(canvas, theme, std::to_string(cell.term), cell, box);
-    const bool is_stacked = command_size > 0 && height >= kStackedHeightMin * command_size &&
-                            box.width() >= 2 * command_size;
-    const bool is_side_by_side = !is_stacked && command_size > 0 && height >= command_size &&
-                                 box.width() >= height + kBesideWidthMin * command_size;
-    const std::string term_text = std::to_string(cell.term);
-    const float share_of_height = is_stacked || fonts.stresses_command ? 0.6F
-                                  : is_side_by_side                    ? 0.7F
-                                                                       : 0.85F;
-    float size = Clamp(fonts.min_term, height * share_of_height, height * 0.92F);
-    if (is_stacked)
-        size = std::min(size, (height * kStackedTextShare - command_size) / kDigitHeight);
-    const TextStyle term_style =
-        FittedStyle(canvas, term_text,
-                    {color, std::max(std::round(size), 1.0F), FontKind::kSemiBold, Align::kCenter},
-                    (is_side_by_side ? height : box.width()) * 0.84F, 1);
-
-    Vec2 term_at = box.center();
-    if (is_stacked) {
-        const float label_height = command_size * 0.75F;
-        const float spare_height = (height - term_style.size * kDigitHeight - label_height) / 3;
-        term_at.y = box.min.y + spare_height * 1.15F + term_style.size * kDigitHeight / 2;
-        label_at.y = box.max.y - spare_height * 1.1F - label_height / 2;
-    } else if (is_side_by_side) {
-        const float term_width = canvas.MeasureText(term_text, term_style).x;
-        const float term_column_width = term_width + height * 0.18F;
-        term_at.x = box.min.x + term_column_width - term_width / 2;
-        label_at.x += term_column_width / 2;
-        label_width -= term_column_width;
+    if (!command && cell.shows_term) {
+        // Among entries with commands, a term that filled its cell would stand out.
+        const float share = fonts.size > 0 && height >= 2 * fonts.size ? 0.6F : 0.85F;
+        const TextStyle style{{}, std::max(std::round(height * share), 1.0F), FontKind::kSemiBold};
+        DrawCommand(canvas, theme, cell,
+                    {number, FittedStyle(canvas, number, style, box.width() * 0.84F, 1).size},
+                    box.center());
     }
-    canvas.Text(term_at, term_text, term_style);
-    StrikeIfSkipped(canvas, theme, cell, label_at, label_width);
-    if (!is_stacked && !is_side_by_side) return cell.label.empty();
-    return DrawCommand(canvas, cell, label_at, label_width,
-                       {color, command_size, FontKind::kRegular, Align::kCenter},
-                       fonts.min_command > 0 ? fonts.min_command : command_size);
+    return cell.label.empty() || (command && command->text == cell.label);
 }
 
 void DrawCellShape(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box) {
@@ -140,55 +150,11 @@ bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
     return index > other.last_index() || AreDifferent(log.At(index), other.At(index));
 }
 
-// Returns the most complete line about `cell` that fits in `width`.
-std::string TabText(Canvas& canvas, const EntryCell& cell, const TextStyle& style, float width) {
-    std::string term = cell.shows_term ? std::to_string(cell.term) : "";
-    if (cell.label.empty()) return term;
-    const std::string both = cell.shows_term ? "t" + term + " " + cell.label : "";
-    for (const std::string& text : {both, cell.label, cell.short_label}) {
-        if (!text.empty() && WidthWithSubscripts(canvas, text, style) <= width) return text;
-    }
-    return term;
-}
-
-// Draws the lost entry at `index`, red and struck out: in its slot or, if it `was_replaced`, as a
-// tab. Returns the part of the slot that is left for the new entry.
-Rect DrawLostEntry(const View& view, Canvas& canvas, const LogRowLayout& layout, Index index,
-                   bool was_replaced) {
-    const Theme& theme = view.theme;
-    EntryCell cell = CellOf(view, layout.earlier.log->At(index));
-    NoteShown(view, LegendMark::kLostEntry);
-    const Rect slot = CellRect(theme, layout, index);
-    const float tab_top = slot.min.y - layout.tab_overhang;
-    const float tab_bottom = tab_top + layout.tab_font_size * kTabHeight;
-    const Rect box = was_replaced ? Rect{{slot.min.x, tab_top}, {slot.max.x, tab_bottom}} : slot;
-    const float radius = std::min(slot.width(), slot.height()) * kEntryCornerRadius;
-    // It has no outline, which would say whether it was committed.
-    canvas.FillRect(box, radius, Mix(theme.panel_fill, theme.alarm, 0.16F));
-    if (!was_replaced) {
-        DrawCellText(canvas, theme, cell, box, layout.fonts, theme.alarm);
-    } else {
-        if (layout.fonts.command == 0 && cell.shows_term) cell.label.clear();
-        const TextStyle style{theme.alarm, layout.tab_font_size, FontKind::kSemiBold,
-                              Align::kCenter};
-        const std::string text = TabText(canvas, cell, style, box.width());
-        DrawWithSubscripts(canvas, box.center(), text,
-                           FittedStyle(canvas, text, style, box.width(), 1));
-    }
-    const Rect inner = box.Inset(radius / 2);
-    canvas.Line({inner.min.x, inner.max.y}, {inner.max.x, inner.min.y},
-                {theme.alarm.WithAlpha(0.6F), theme.thin_stroke});
-    return {{slot.min.x, tab_bottom}, slot.max};
-}
-
-// Returns the fonts for an entry in `box`, which is lower than the row if it is below a tab.
-CellFonts FontsFor(const Rect& box, LogRowLayout layout) {
-    if (layout.fonts.command > 0 && box.height() < layout.cell_height - 1) {
-        layout.cell_height = box.height();
-        FitCommands(layout,
-                    layout.fonts.min_command > 0 ? layout.fonts.min_command : layout.fonts.command);
-    }
-    return layout.fonts;
+// Folds down a corner of the entry in `box`, which has replaced another one.
+void DrawReplacedMark(Canvas& canvas, const Theme& theme, const Rect& box) {
+    const float size = std::min(box.width(), box.height()) * 0.28F;
+    canvas.Polygon(std::array{box.min, box.min + Vec2{size, 0}, box.min + Vec2{0, size}},
+                   theme.alarm);
 }
 
 // Draws the entries that a snapshot replaced as one block, from x = `left`.
@@ -213,11 +179,12 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
             cell.label = raft::Join(block.items, " ") + " …";
         }
         DrawCellShape(canvas, theme, cell, box);
-        DrawStressedCommand(canvas, theme, block.name, cell, box);
+        DrawStacked(canvas, theme, cell, block.name, box,
+                    {.size = style.size, .shortens_command = true});
     } else {
         const float large_size = std::floor(std::min(box.height() * 0.38F, box.width() / 11));
         DrawSnapshot(canvas, theme, block, box,
-                     std::max({large_size, layout.fonts.min_command, theme.font_size.tiny}));
+                     std::max({large_size, layout.fonts.size, theme.font_size.tiny}));
     }
     NoteShown(view, LegendMark::kSnapshotBlock);
     if (!view.cluster.server(node.id()).disk().lacks_snapshot()) return;
@@ -317,7 +284,8 @@ void DrawSharedCell(Canvas& canvas, const Theme& theme, const raft::Entry& first
     const EntryCell cell{
         .term = first.term == last.term ? last.term : 0, .label = "…", .has_outline = false};
     DrawCellShape(canvas, theme, cell, box);
-    DrawStressedCommand(canvas, theme, RangeText(first.term, last.term), cell, box);
+    DrawStacked(canvas, theme, cell, RangeText(first.term, last.term), box,
+                {.size = theme.font_size.tiny, .shortens_command = true});
 }
 
 // Returns the column that holds `index`, or the nearest. REQUIRES: `layout.columns` is not empty.
@@ -336,6 +304,16 @@ bool EarlierLog::IsNew(const raft::Log& current, Index index) const {
     return log != nullptr && marks_new_entries && HasOnly(current, *log, index);
 }
 
+std::vector<Index> EarlierLog::LostIndexes(const raft::Log& current) const {
+    constexpr Index kComparedMax = 1000;  // This runs in every frame.
+    std::vector<Index> indexes;
+    const Index last = log != nullptr ? log->last_index() : 0;
+    for (Index index = last - std::min(last, kComparedMax) + 1; index <= last; ++index) {
+        if (IsLost(current, index)) indexes.push_back(index);
+    }
+    return indexes;
+}
+
 bool AreDifferent(const raft::Entry& a, const raft::Entry& b) {
     return a.term != 0 && b.term != 0 && (a.term != b.term || !SameContent(a, b));
 }
@@ -348,7 +326,7 @@ void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box) {
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts) {
     DrawCellShape(canvas, theme, cell, box);
-    const bool has_command = DrawCellText(canvas, theme, cell, box, fonts, theme.text_on_term);
+    const bool has_command = DrawCellText(canvas, theme, cell, box, fonts);
     if (cell.is_damaged) DrawLostMark(canvas, theme, box);
     return has_command;
 }
@@ -358,7 +336,7 @@ void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const s
     // An answer may depend on the command, so it has its own line even in a small cell.
     const float size = std::min({theme.font_size.small, box.height() / 2.35F, box.width() / 2.1F});
     DrawEntry(canvas, theme, {.term = term, .label = command, .has_outline = false}, box,
-              {.command = size, .min_command = size / 2});
+              {.size = size, .min_command = size / 2});
 }
 
 SnapshotBlock BlockOf(const View& view, raft::EntryId last_included) {
@@ -408,16 +386,6 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
     write(details, half_line, FontKind::kRegular);
 }
 
-void FitCommands(LogRowLayout& layout, float min_font_size) {
-    constexpr float kSizeMax = 0.31F;  // Divided by the shorter side of a column's slot.
-    const float height = layout.cell_height;
-    const float size =
-        std::min({height * kSizeMax, layout.column_pitch * kSizeMax,
-                  height * kStackedTextShare - layout.fonts.min_term * kDigitHeight});
-    layout.fonts.command = std::max(std::floor(size), min_font_size);
-    layout.fonts.min_command = min_font_size;
-}
-
 std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node) {
     constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
     constexpr std::size_t kItemsMax = 4;
@@ -447,7 +415,7 @@ bool IsDashed(const View& view, const raft::Node& node, raft::Index index) {
 void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme) {
     layout.column_pitch = std::min(available_width / static_cast<float>(layout.column_count),
                                    layout.cell_height * 1.5F);
-    FitCommands(layout, theme.font_size.tiny);
+    layout.fonts = {.size = theme.font_size.tiny};
 }
 
 float ColumnLeftX(const LogRowLayout& layout, Index index) {
@@ -492,23 +460,22 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
             view.translator.Say(_("ends at index {index}"),
                                 {{"index", std::to_string(log.last_index())}}),
             {theme.text_muted,
-             std::min(std::max(layout.fonts.command, theme.font_size.small), layout.cell_height)},
+             std::min(std::max(layout.fonts.size, theme.font_size.small), layout.cell_height)},
             ColumnLeftX(layout, end) - at.x);
     }
     std::size_t truncated_count = 0;
     const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(layout.first_index, log.first_index()); index < end;
+    for (Index index = std::max(layout.first_index, log.first_index()); index <= last;
          index = NextColumn(layout, index)) {
-        Rect box = CellRect(theme, layout, index);
-        if (layout.earlier.IsLost(log, index))
-            box = DrawLostEntry(view, canvas, layout, index, index <= last);
-        if (index > last || raft::sim::IsHole(log.At(index))) continue;
+        const Rect box = CellRect(theme, layout, index);
+        if (raft::sim::IsHole(log.At(index))) continue;
         if (const Index next = NextColumn(layout, index); next > index + 1) {
             DrawSharedCell(canvas, theme, log.At(index), log.At(next - 1), box);
             continue;
         }
         const EntryCell cell = CellOf(view, node, index);
-        if (!DrawEntry(canvas, theme, cell, box, FontsFor(box, layout))) ++truncated_count;
+        if (!DrawEntry(canvas, theme, cell, box, layout.fonts)) ++truncated_count;
+        if (layout.earlier.IsLost(log, index)) DrawReplacedMark(canvas, theme, box);
         NoteMarksOfEntry(view, cell);
     }
     const Index commit = view.Shows(raft::sim::ScreenPart::kCommit) ? node.commit_index() : 0;
@@ -592,8 +559,8 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
     }
 }
 
-void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& node,
-                         const LogRowLayout& layout, float left) {
+std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node, const LogRowLayout& layout,
+                               float left) {
     const raft::sim::Server* const earlier = ServerBeforeStep(view, node.id());
     const Index last =
         std::min(layout.first_index + layout.column_count - 1, node.log().last_index());
@@ -601,8 +568,7 @@ void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& nod
         return layout.earlier.IsNew(node.log(), index) ||
                (earlier != nullptr && HasSlotChanged(view, node, earlier->node(), index));
     };
-    const float margin =
-        Clamp(layout.cell_height * 0.13F, 2.5F * view.theme.scale, 6 * view.theme.scale);
+    std::vector<Rect> boxes;
     // The last of the folded entries stands for them all.
     const bool has_fold = left < layout.top_left.x - 1 && last > 0;
     Index index =
@@ -614,10 +580,9 @@ void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& nod
         while (index < last && has_changed(index + 1)) ++index;
         Rect box = CellRect(view.theme, layout, std::max(index, layout.first_index - 1));
         box.min.x = std::max(x, left);
-        HighlightChange(view, canvas, box.Inset(-margin));
-        // Without this gap, the highlight would fill in a dashed outline.
-        canvas.FillRect(box.Inset(-margin * 0.25F), margin * 1.3F, view.theme.panel_fill);
+        boxes.push_back(box);
     }
+    return boxes;
 }
 
 }  // namespace render::views

@@ -12,22 +12,21 @@
 namespace render::views {
 
 inline constexpr float kEntryCornerRadius = 0.12F;  // Divided by the shorter side of the cell.
-// In font sizes of commands: the least height of a cell with the command below the term, and the
-// least width, beyond its height, of a cell with the command beside the term.
+// In multiples of `CellFonts::size`: the least height of a cell with the command below the term,
+// and the least width, beyond its height, of a cell with the command beside the term.
 inline constexpr float kStackedHeightMin = 2.3F;
 inline constexpr float kBesideWidthMin = 2;
 
-// The font sizes in the cell of an entry, in pixels.
+// The font sizes in the cell of an entry, in pixels. The text of a larger cell grows with it.
 struct CellFonts {
-    float command = 0;              // 0 omits the command, as the Raft paper does.
+    float size = 0;                 // The least for a term and a command. 0 omits the command.
     float min_command = 0;          // If not 0, the size to which a long command may shrink.
-    float min_term = 0;             // The least size of the term, as far as it fits.
-    bool stresses_command = false;  // The command is bold, below a small term.
+    bool shortens_command = false;  // With an ellipsis, instead of omitting it.
 };
 
-// Draws an entry, in a log or in a message: its term, and below it its command. In a low cell, the
-// command follows the term. A command that does not fit is replaced by its kind, or omitted.
-// Returns whether the command was drawn.
+// Draws an entry, in a log or in a message: its command, and above it in smaller print its term. In
+// a low cell, they are side by side. A command that does not fit is replaced by its kind. Without
+// either, the term fills the cell, as in the Raft paper. Returns whether the command was drawn.
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts);
 
@@ -61,6 +60,8 @@ struct EarlierLog {
     // that a snapshot has replaced are neither.
     [[nodiscard]] bool IsLost(const raft::Log& current, raft::Index index) const;
     [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
+    // Returns the indexes that are lost, in order. Looks only at the last 1,000 of the earlier log.
+    [[nodiscard]] std::vector<raft::Index> LostIndexes(const raft::Log& current) const;
 };
 
 // A column with its own width. It holds all entries before those of the next column.
@@ -80,16 +81,9 @@ struct LogRowLayout {
     float cell_height = 0;
     CellFonts fonts{};
     EarlierLog earlier{};
-    // An overwritten entry is a tab on top of the new one, with text of this size. The tab begins
-    // `tab_overhang` above the row, and takes the rest of its height from the new entry.
-    float tab_font_size = 0;
-    float tab_overhang = 0;
     // If not empty, these hold the `column_count` indexes. The last one only marks their end.
     std::vector<LogColumn> columns{};
 };
-
-// The height of a tab, divided by the size of its text.
-inline constexpr float kTabHeight = 1.1F;
 
 // One server's row among the logs.
 struct PlacedLog {
@@ -100,9 +94,9 @@ struct PlacedLog {
 
 // Draws the log of `node`, and its commitIndex as a bar. An entry is dashed until this server knows
 // that it is committed, and pale until it is on this server's disk. A snapshot is one block. Data
-// that the disk has lost is crossed out, and a deleted entry is red and struck out. Returns how
-// many commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
-// snapshot begins at that x, to cover folded entries too.
+// that the disk has lost is crossed out, and an entry that has replaced another has a red corner.
+// Returns how many commands were shortened or omitted for lack of space. With `snapshot_left`, the
+// block of a snapshot begins at that x, to cover folded entries too.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);
 
@@ -116,10 +110,10 @@ void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node,
 // folded entries, or twice the x at which the columns begin.
 void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
                    const Rect& strip, std::pair<float, float> fold_xs, float font_size);
-// Highlights the entries that `node` has stored, saved, compacted or learned to be committed in the
-// latest step. Call it for all rows before `DrawLog`. `left` is the x at which its entries begin.
-void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& node,
-                         const LogRowLayout& layout, float left);
+// Returns a box around each run of entries that `node` has stored, saved, compacted or learned to
+// be committed in the latest step. `left` is the x at which its entries begin.
+[[nodiscard]] std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
+                                             const LogRowLayout& layout, float left);
 
 // Draws the place of entries that a log does not have.
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
@@ -132,8 +126,6 @@ void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
 [[nodiscard]] bool HidesCommitment(const View& view);
 // Returns whether `node` has an entry at `index` that is drawn with a dashed outline.
 [[nodiscard]] bool IsDashed(const View& view, const raft::Node& node, raft::Index index);
-// Sets the font size of the commands to what the cells and their terms leave room for.
-void FitCommands(LogRowLayout& layout, float min_font_size);
 // Sets the column pitch and the font size so that the columns fill the width `available_width`, up
 // to a limit.
 void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);

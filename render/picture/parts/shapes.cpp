@@ -40,10 +40,11 @@ struct ServerColors {
 };
 
 // A leader is solid, a follower is tinted, and a candidate or a non-voter is hollow. A stale leader
-// is shaded between a leader and a follower.
+// is shaded between a leader and a follower. Term 0 has no tint, since gray means crashed.
 ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = false) {
     const Theme& theme = view.theme;
-    const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, server.node().current_term())));
+    const raft::Term term = ColorTermOf(view, server.node().current_term());
+    const TermHue& hue = theme.Term(HueOf(term));
     const DisplayRole role = RoleOf(server);
     if (is_faded && server.up())
         return {theme.stage_fill, Mix(hue.outline, theme.stage_fill, 0.65F), theme.text_muted};
@@ -55,6 +56,7 @@ ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = fa
     if (role == DisplayRole::kDown) return {theme.down_fill, theme.down_outline, theme.text_muted};
     if (role == DisplayRole::kUnknown)
         return {theme.stage_fill, theme.text_muted, theme.text_muted};
+    if (term == 0) return {theme.panel_fill, hue.outline, theme.text};
     return {hue.fill, hue.outline, theme.text_on_term};
 }
 
@@ -102,18 +104,10 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     }
 }
 
-struct ServerChanges {
-    bool has_new_role = false;
-    bool has_new_term = false;
-};
-
-ServerChanges ChangesOf(const View& view, const Server& server) {
-    const Server* const earlier = ServerBeforeStep(view, server.id());
-    if (earlier == nullptr) return {.has_new_role = view.style.earlier_cluster != nullptr};
-    return {ServerTitle(*view.style.earlier_cluster, *earlier, view.translator) !=
-                ServerTitle(view, server),
-            earlier->node().current_term() != server.node().current_term() &&
-                view.Shows(raft::sim::ScreenPart::kTerms)};
+// Returns the square around the circle that marks a server, outside its election timer.
+Rect MarkBox(const ServerPlacement& placement) {
+    constexpr float kMarkRadiusFactor = 1.28F;
+    return Rect{placement.center, placement.center}.Inset(-placement.radius * kMarkRadiusFactor);
 }
 
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
@@ -124,17 +118,15 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     constexpr float kNameWidthMax = 1.6F;
     const ServerColors colors = ColorsOf(view, server, placement.is_faded);
     const float r = placement.radius;
-    const auto write = [&](const std::string& text, float y, float width, const TextStyle& style,
-                           bool has_changed = false) {
-        DrawValue(view, canvas, placement.center + Vec2{0, y * r}, text,
-                  FittedStyle(canvas, text, style, width * r, 1), has_changed);
+    const auto write = [&](const std::string& text, float y, float width, const TextStyle& style) {
+        canvas.Text(placement.center + Vec2{0, y * r}, text,
+                    FittedStyle(canvas, text, style, width * r, 1));
     };
     const auto style = [&](float size, FontKind font) {
         return TextStyle{colors.text_color, std::round(size * r), font, Align::kCenter};
     };
     const std::string name = view.translator.Server(server.id());
     const raft::Term term = server.node().current_term();
-    const ServerChanges changes = ChangesOf(view, server);
     const bool shows_term = view.Shows(raft::sim::ScreenPart::kTerms);
     // Until a lesson has introduced terms, omit the role if it does not tell running servers apart.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
@@ -155,8 +147,7 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     }
     if (placement.detail_level == DetailLevel::kCompact) {
         write(name, -0.27F, kNameWidthMax, style(kNameFontSize, FontKind::kSemiBold));
-        return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular),
-                     changes.has_new_term);
+        return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular));
     }
     // Unless it is known to have crashed, the server may have shut down gracefully.
     const std::string title = !view.cluster.Knows(Knowledge::kInternals) && !server.up()
@@ -166,11 +157,9 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
         Clamp(placement.min_font_size / r, kTermFontRatio, kTermFontRatioMax);
     const float shift = shows_term ? 0 : 0.22F;
     write(name, shift - 0.48F, 1.3F, style(0.58F, FontKind::kSemiBold));
-    write(title, shift + 0.02F, 1.74F, style(small_font_ratio, FontKind::kSemiBold),
-          changes.has_new_role);
+    write(title, shift + 0.02F, 1.74F, style(small_font_ratio, FontKind::kSemiBold));
     if (shows_term)
-        write(TermText(view, term), 0.45F, 1.4F, style(small_font_ratio, FontKind::kRegular),
-              changes.has_new_term);
+        write(TermText(view, term), 0.45F, 1.4F, style(small_font_ratio, FontKind::kRegular));
 }
 
 // Draws icons on the edge of the disc, for a fault, a violation and a pending disk write.
@@ -246,34 +235,6 @@ void TooltipOver(const View& view, const std::string& id, const Rect& rect,
     if (ImGui::IsItemHovered()) DrawTooltip(view, lines);
 }
 
-void DrawSelection(Canvas& canvas, const Theme& theme, const Rect& rect) {
-    const float arm = std::min(rect.width(), rect.height()) * 0.24F;
-    for (const float x : {rect.min.x, rect.max.x}) {
-        for (const float y : {rect.min.y, rect.max.y}) {
-            const std::array<Vec2, 3> bracket{{{x == rect.min.x ? x + arm : x - arm, y},
-                                               {x, y},
-                                               {x, y == rect.min.y ? y + arm : y - arm}}};
-            canvas.Polyline(bracket, {theme.accent, theme.thick_stroke * 0.85F});
-        }
-    }
-}
-
-void DrawSelection(const View& view, Canvas& canvas, const Target& target, const Rect& rect) {
-    const Theme& theme = view.theme;
-    const auto& narration = view.app_state.narration;
-    if (std::ranges::count(narration.wrong_targets, target) == 0) {
-        // Corners alone are too faint for an answer that is about to be checked.
-        if (std::ranges::count(narration.selected_targets, target) > 0)
-            canvas.StrokeRect(rect, 0, {theme.accent, theme.thick_stroke});
-        return DrawSelection(canvas, theme, rect);
-    }
-    canvas.StrokeRect(rect, theme.corner_radius, {theme.alarm, theme.normal_stroke * 1.5F});
-    const float radius = Clamp(rect.height() * 0.14F, 6 * theme.scale, 12 * theme.scale);
-    const Vec2 center{rect.max.x - radius / 2, rect.min.y + radius / 2};
-    canvas.Disc(center, radius, theme.alarm);
-    DrawIcon(canvas, Icon::kCross, center, radius * 1.2F, theme.panel_fill);
-}
-
 void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
                   Color color) {
     if (role == DisplayRole::kLeader) DrawIcon(canvas, Icon::kCrown, center, size, color);
@@ -314,7 +275,8 @@ static void DrawToken(const View& view, Canvas& canvas, const Server& server, co
     const ServerColors colors = ColorsOf(view, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.outline, theme.thin_stroke});
     if (highlighted && view.style.shows_selection)
-        DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
+        DrawPointer(canvas, theme, rect.Inset(-2 * theme.scale),
+                    rect.height() / 2 + 2 * theme.scale);
     Vec2 at = rect.center();
     if (const DisplayRole role = DisplayRoleOf(server); HasRoleIcon(role)) {
         const float size = kTokenIconSize * theme.scale;
@@ -372,6 +334,22 @@ Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
     return {at - half, at + half};
 }
 
+bool HasServerChanged(const View& view, const Server& server) {
+    using enum raft::sim::ScreenPart;
+    const Server* const earlier = ServerBeforeStep(view, server.id());
+    if (earlier == nullptr) return view.style.earlier_cluster != nullptr;
+    const raft::Node& node = server.node();
+    return ServerTitle(*view.style.earlier_cluster, *earlier, view.translator) !=
+               ServerTitle(view, server) ||
+           (view.Shows(kTerms) && earlier->node().current_term() != node.current_term());
+}
+
+void HighlightServerChange(const View& view, Canvas& canvas, const Server& server,
+                           const ServerPlacement& placement) {
+    const Rect mark = MarkBox(placement);
+    if (HasServerChanged(view, server)) HighlightChange(view, canvas, mark, mark.height() / 2);
+}
+
 void DrawServer(const View& view, Canvas& canvas, const Server& server,
                 const ServerPlacement& placement) {
     const Theme& theme = view.theme;
@@ -379,31 +357,20 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
     const ServerColors colors = ColorsOf(view, server, placement.is_faded);
     NoteMarksOfServer(view, server, placement.detail_level != DetailLevel::kFull);
-    // If the disc has no text for the changed role or term, the whole server is highlighted.
-    const ServerChanges changes = ChangesOf(view, server);
-    if ((changes.has_new_role && placement.detail_level != DetailLevel::kFull) ||
-        (changes.has_new_term && placement.detail_level == DetailLevel::kSmall)) {
-        canvas.Disc(placement.center, r * (kTimerRadiusFactor + 0.15F), theme.change_fill);
-        NoteShown(view, LegendMark::kChange);
-    }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(placement.center, r, colors.outline);
     const bool has_rim = IsCampaigning(RoleOf(server)) || IsStaleLeader(view, server);
     const float outline_width = has_rim ? r * 0.1F : std::min(theme.normal_stroke, r * 0.08F);
     canvas.Disc(placement.center, r - outline_width, colors.fill);
     DrawElectionTimer(view, canvas, server, placement);
-    const Rect disc = Rect{placement.center, placement.center}.Inset(-r);
-    const Rect highlight_box = disc.Inset(-r * (kTimerRadiusFactor - 1) - theme.normal_stroke);
-    if (view.IsSelected(target)) {
-        DrawSelection(view, canvas, target, highlight_box);
-    } else if (view.app_state.narration.played_server == server.id()) {
-        // It is round, since a corner would reach into the label "You".
-        DrawSubjectOutline(view, canvas, highlight_box, highlight_box.height() / 2);
-    } else if (view.IsHighlighted(target) && !view.AsksForTarget()) {
-        // While servers can be picked as an answer, a highlight would be taken for a selection.
-        DrawSubjectOutline(view, canvas, highlight_box, r * 0.7F);
+    const Rect mark = MarkBox(placement);
+    if (view.app_state.narration.played_server == server.id()) {
+        DrawPointer(canvas, theme, mark, mark.height() / 2);
+    } else {
+        PointIfSubject(view, canvas, target, mark, mark.height() / 2);
     }
-    view.AnchorAt(disc, server.id());
+    MarkIfActionTarget(view, target, mark);
+    view.AnchorAt(Rect{placement.center, placement.center}.Inset(-r), server.id());
     DrawBadges(view, canvas, server, placement);
     if (placement.detail_level != DetailLevel::kSmall)
         return DrawDiscText(view, canvas, server, placement);

@@ -1,8 +1,8 @@
 // Draws servers and basic shapes, so that they look the same in every view.
 //
 // Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
-// dashed outline is an entry not known to be committed, yellow is a change, and corner brackets are
-// a selection.
+// dashed outline is an entry not known to be committed, yellow is a change, and a blue outline is
+// where to look.
 #pragma once
 
 #include <string>
@@ -30,10 +30,6 @@ void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spre
 void TooltipOver(const View& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines);
 
-// Marks `rect` as selected, with a bracket at each corner.
-void DrawSelection(Canvas& canvas, const Theme& theme, const Rect& rect);
-// Marks `target`, which is drawn in `rect`, as selected, or with a cross if it was a wrong answer.
-void DrawSelection(const View& view, Canvas& canvas, const Target& target, const Rect& rect);
 // Draws the icon for a role where its name does not fit: a crown for a leader, a ballot for a
 // candidate, pause bars, or a red cross for a crashed server. Other roles have none.
 void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
@@ -76,6 +72,11 @@ struct ServerPlacement {
     bool is_faded = false;       // For a server that is not a member.
 };
 
+// Returns whether the latest step has changed the role or the term of `server`.
+[[nodiscard]] bool HasServerChanged(const View& view, const raft::sim::Server& server);
+// Highlights a server that has changed. Call it before drawing the links and labels around it.
+void HighlightServerChange(const View& view, Canvas& canvas, const raft::sim::Server& server,
+                           const ServerPlacement& placement);
 // Draws `server`'s disc with its text and election timer.
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
                 const ServerPlacement& placement);

@@ -1,4 +1,4 @@
-// Draws messages, replies, cuts and change highlights.
+// Draws messages, cuts, the highlight and the pointer.
 #include "render/picture/parts/symbols.h"
 
 #include <algorithm>
@@ -14,7 +14,8 @@ namespace render::views {
 
 namespace {
 
-constexpr float kRoutineScale = 0.56F;  // Of a heartbeat and its reply.
+constexpr float kRoutineScale = 0.62F;  // Of a heartbeat and its reply.
+constexpr float kTipLength = 0.36F;     // Beyond the body of a message, divided by its size.
 // An entry and a snapshot in a message with room for commands, in multiples of their font size.
 constexpr Vec2 kCarriedEntrySize{3.3F, 2.6F};
 constexpr Vec2 kCarriedSnapshotSize{4.6F, 2.6F};
@@ -23,7 +24,7 @@ constexpr Vec2 kCarriedSnapshotSize{4.6F, 2.6F};
 Theme FadedTheme(Theme theme, float fade_fraction) {
     if (fade_fraction <= 0) return theme;
     for (Color* color : {&theme.text, &theme.text_on_term, &theme.text_muted, &theme.alarm,
-                         &theme.panel_fill, &theme.down_fill})
+                         &theme.accent, &theme.panel_fill, &theme.down_fill})
         *color = Mix(*color, theme.stage_fill, fade_fraction);
     for (TermHue& hue : theme.term_hues)
         hue = {Mix(hue.fill, theme.stage_fill, fade_fraction),
@@ -55,54 +56,75 @@ void DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& s
     Vec2 corner = bounds.min;
     for (const EntryCell& cell : symbol.cells) {
         DrawEntry(canvas, theme, cell, {corner, corner + cell_size},
-                  {.command = placement.command_font_size});
+                  {.size = placement.command_font_size});
         corner.x += cell_size.x;
     }
 }
 
-// Draws a request without entries, in the color of its term.
-void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
-                 float size) {
-    const TermHue& hue = theme.Term(HueOf(symbol.term));
-    if (symbol.candidate.empty()) {
-        canvas.Disc(center, size / 2, hue.outline);
-        if (symbol.type == raft::MessageType::kTimeoutNow)
-            DrawIcon(canvas, Icon::kCrown, center, size * 0.62F, theme.panel_fill);
-        if (symbol.type == raft::MessageType::kReadIndex)
-            DrawIcon(canvas, Icon::kQuestion, center, size * 0.8F, theme.panel_fill);
-        return;
+bool IsDrop(const MessageSymbol& symbol) {
+    return symbol.cells.empty() && !symbol.snapshot && !symbol.client_type;
+}
+
+// Fills a circle, and the corner between its tangents from `tip`.
+void FillDrop(Canvas& canvas, Vec2 center, float radius, Vec2 tip, Color color) {
+    canvas.Disc(center, radius, color);
+    if (tip == Vec2{}) return;
+    const float cosine = radius / Distance({}, tip);
+    const Vec2 base = center + tip * (cosine * cosine);
+    const Vec2 side = Vec2{-tip.y, tip.x} * (cosine * std::sqrt(1 - cosine * cosine));
+    canvas.Polygon(std::array{center + tip, base + side, base - side}, color);
+}
+
+void DrawCheckOrCross(Canvas& canvas, bool is_check, Vec2 center, float size, Color color) {
+    const Stroke stroke{color, std::max(size * 0.12F, 1.0F)};
+    const auto at = [&](float x, float y) { return center + Vec2{x, y} * size; };
+    if (is_check)
+        return canvas.Polyline(std::array{at(-0.21F, 0), at(-0.06F, 0.16F), at(0.22F, -0.17F)},
+                               stroke);
+    for (const float y : {-0.19F, 0.19F}) canvas.Line(at(-0.19F, y), at(0.19F, -y), stroke);
+}
+
+// Draws a message that carries no entries, with a sign for its kind or its answer.
+void DrawDrop(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
+              const MessagePlacement& placement) {
+    const Vec2 center = placement.center;
+    const float size = SizeOf(symbol, placement).x;
+    const Vec2 tip = TipOf(symbol, placement);
+    const Color hue = theme.Term(HueOf(symbol.term)).outline;
+    FillDrop(canvas, center, size / 2, tip, hue);
+    // A pre-vote is hollow too, since it changes nothing.
+    const bool is_hollow = raft::IsReply(symbol.type) || symbol.type == raft::MessageType::kPreVote;
+    if (is_hollow) {
+        const float share = 1 - std::max(0.15F, 2 * theme.thin_stroke / placement.size);
+        FillDrop(canvas, center, size / 2 * share, tip * share, theme.panel_fill);
     }
-    // A pre-vote is hollow. Dashes would make it look like an entry.
-    const bool is_pre_vote = symbol.type == raft::MessageType::kPreVote;
-    FramedRect(canvas, Rect{center, center}.Inset(-size / 2), size * 0.15F,
-               is_pre_vote ? theme.panel_fill : hue.outline, {hue.outline, theme.normal_stroke});
-    const TextStyle style{is_pre_vote ? hue.outline : theme.panel_fill, std::round(size * 0.8F),
-                          FontKind::kSemiBold, Align::kCenter};
-    canvas.Text(center, symbol.candidate,
-                FittedStyle(canvas, symbol.candidate, style, size * 0.9F, 1));
+    const Color ink = is_hollow ? hue : theme.panel_fill;
+    if (raft::IsReply(symbol.type)) {
+        DrawCheckOrCross(canvas, symbol.is_success, center, size,
+                         symbol.is_success ? ink : theme.alarm);
+    } else if (symbol.type == raft::MessageType::kTimeoutNow) {
+        DrawIcon(canvas, Icon::kCrown, center, size * 0.62F, ink);
+    } else if (symbol.type == raft::MessageType::kReadIndex) {
+        DrawIcon(canvas, Icon::kQuestion, center, size * 0.8F, ink);
+    } else if (!symbol.candidate.empty()) {
+        const TextStyle style{ink, std::round(size * 0.68F), FontKind::kSemiBold, Align::kCenter};
+        canvas.Text(center, symbol.candidate,
+                    FittedStyle(canvas, symbol.candidate, style, size * 0.8F, 1));
+    }
 }
 
-// Draws the arrow that runs through `symbol`, of which the head and a short end remain visible.
-void DrawDirection(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
-                   const MessagePlacement& placement) {
-    const Vec2 along = placement.direction;
-    const Vec2 half = SizeOf(symbol, placement) * 0.5F;
-    const bool is_round = symbol.cells.empty() && symbol.candidate.empty() && !symbol.snapshot;
-    const float edge =
-        is_round ? half.x : 1 / std::max(std::abs(along.x) / half.x, std::abs(along.y) / half.y);
-    const float head = placement.size * (symbol.is_routine ? 0.32F : 0.4F);
-    const Color color = symbol.client_type            ? theme.accent
-                        : !raft::IsReply(symbol.type) ? theme.Term(HueOf(symbol.term)).outline
-                        : symbol.is_success           ? theme.text
-                                                      : theme.alarm;
-    const Vec2 at = placement.center;
-    const Vec2 tip = at + along * (edge + head * (placement.is_outlined ? 2.0F : 1.3F));
-    canvas.Line(at - along * (edge + head * 0.5F), tip - along * (head * 0.8F),
-                {color, head * 0.22F});
-    DrawArrowHead(canvas, at, tip, head, 0.55F, color);
+// Draws a client's request or, solid, the reply to it.
+void DrawEnvelope(Canvas& canvas, const Theme& theme, bool is_solid, const Rect& box) {
+    const Vec2 at = box.center();
+    const float size = box.width();
+    FramedRect(canvas, box, size * 0.08F, is_solid ? theme.accent : theme.panel_fill,
+               {theme.accent, theme.normal_stroke});
+    canvas.Polyline(std::array{at + Vec2{-0.37F, -0.22F} * size, at + Vec2{0, 0.09F} * size,
+                               at + Vec2{0.37F, -0.22F} * size},
+                    {is_solid ? theme.panel_fill : theme.accent, theme.normal_stroke});
 }
 
-// Draws the number of messages as a badge on a corner of `box`, away from the arrowhead. It has no
+// Draws the number of messages as a badge on a corner of `box`, away from the tip. It has no
 // "×", which would read as a key beside a command such as "x=4".
 void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& placement,
                const Rect& box) {
@@ -132,9 +154,7 @@ struct ShownMarks {
 }  // namespace
 
 void NoteShown(const View& view, LegendMark mark) {
-    // The key below the logs needs `kChange` even while the legend is closed.
-    if (view.ui.IsOpen(Dialog::kLegend) ||
-        (mark == LegendMark::kChange && view.app_state.step != nullptr))
+    if (view.ui.IsOpen(Dialog::kLegend))
         view.SessionViewState<ShownMarks>().last_frames[mark] = ImGui::GetFrameCount();
 }
 
@@ -159,6 +179,7 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
 }
 
 Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
+    if (symbol.client_type) return Vec2{0.92F, 0.66F} * placement.size;
     if (symbol.snapshot) {
         return placement.command_font_size > 0 ? kCarriedSnapshotSize * placement.command_font_size
                                                : Vec2{1.9F, 1} * placement.size;
@@ -169,23 +190,22 @@ Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
     return {static_cast<float>(symbol.cells.size()) * cell_size.x, cell_size.y};
 }
 
+Vec2 TipOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
+    const Vec2 along = placement.direction;
+    if (along == Vec2{}) return {};
+    const Vec2 half = SizeOf(symbol, placement) * 0.5F;
+    if (IsDrop(symbol)) return along * (half.x * (1 + 2 * kTipLength));
+    const float edge = 1 / std::max(std::abs(along.x) / half.x, std::abs(along.y) / half.y);
+    return along * (edge + placement.size * kTipLength);
+}
+
 void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
                 float size) {
-    const float width = std::max(size * 0.085F, theme.thin_stroke);
-    const auto at = [&](float x, float y) { return center + Vec2{x, y} * size; };
-    if (answer == raft::VoteResponse::kYes) {
-        canvas.Disc(center, size / 2, theme.text);
-        canvas.Polyline(std::array{at(-0.21F, 0), at(-0.06F, 0.16F), at(0.22F, -0.17F)},
-                        {theme.panel_fill, width * 1.45F});
-    } else if (answer == raft::VoteResponse::kNo) {
-        canvas.Disc(center, size / 2, theme.alarm);
-        canvas.Disc(center, size / 2 - width, theme.panel_fill);
-        for (const float y : {-0.19F, 0.19F})
-            canvas.Line(at(-0.19F, y), at(0.19F, -y), {theme.alarm, width * 1.45F});
-    } else {
-        canvas.Disc(center, size / 2, theme.no_term_hue.outline);
-        canvas.Disc(center, size / 2 - width, theme.panel_fill);
-    }
+    const bool is_no = answer == raft::VoteResponse::kNo;
+    const Color color = is_no ? theme.alarm : theme.accent;
+    canvas.Disc(center, size / 2, color);
+    canvas.Disc(center, size / 2 - std::max(size * 0.085F, theme.thin_stroke), theme.panel_fill);
+    if (answer != raft::VoteResponse::kNone) DrawCheckOrCross(canvas, !is_no, center, size, color);
 }
 
 MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
@@ -224,31 +244,23 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
 Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol& symbol,
                  const MessagePlacement& placement) {
     const Theme theme = FadedTheme(unfaded_theme, placement.fade_fraction);
-    const bool is_reply = raft::IsReply(symbol.type);
     const float size = placement.size * (symbol.is_routine ? kRoutineScale : 1);
     const Vec2 at = placement.center;
-    if (placement.direction != Vec2{}) DrawDirection(canvas, theme, symbol, placement);
     const Vec2 half = SizeOf(symbol, placement) * 0.5F;
-    Rect box{at - half, at + half};
+    const Rect box{at - half, at + half};
+    if (!IsDrop(symbol) && placement.direction != Vec2{}) {
+        // The base of the tip lies under the body, so that they join at any angle.
+        DrawArrowHead(canvas, at, at + TipOf(symbol, placement), size * 0.62F, 0.55F,
+                      symbol.client_type ? theme.accent : theme.Term(HueOf(symbol.term)).outline);
+    }
     if (symbol.client_type) {
-        // As for Raft's messages, a reply is solid.
-        const bool is_solid = symbol.client_type == raft::sim::ClientMessageType::kReply;
-        const Color ink = Mix(theme.accent, theme.stage_fill, placement.fade_fraction);
-        box = {at - Vec2{0.46F, 0.33F} * size, at + Vec2{0.46F, 0.33F} * size};
-        FramedRect(canvas, box, size * 0.08F, is_solid ? ink : theme.panel_fill,
-                   {ink, theme.normal_stroke});
-        canvas.Polyline(std::array{at + Vec2{-0.34F, -0.2F} * size, at + Vec2{0, 0.08F} * size,
-                                   at + Vec2{0.34F, -0.2F} * size},
-                        {is_solid ? theme.panel_fill : ink, theme.normal_stroke});
-    } else if (is_reply) {
-        DrawAnswer(canvas, theme,
-                   symbol.is_success ? raft::VoteResponse::kYes : raft::VoteResponse::kNo, at,
-                   size);
+        DrawEnvelope(canvas, theme, symbol.client_type == raft::sim::ClientMessageType::kReply,
+                     box);
     } else if (symbol.snapshot) {
         const float font_size = placement.command_font_size;
         DrawSnapshot(canvas, theme, *symbol.snapshot, box, font_size > 0 ? font_size : size * 0.8F);
     } else if (symbol.cells.empty()) {
-        DrawRequest(canvas, theme, symbol, at, size);
+        DrawDrop(canvas, theme, symbol, placement);
     } else {
         DrawCarriedCells(canvas, theme, symbol, placement, box);
     }
@@ -257,7 +269,7 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
         canvas.Line(
             {strike_box.min.x, strike_box.max.y}, {strike_box.max.x, strike_box.min.y},
             {unfaded_theme.alarm.WithAlpha(Clamp(2.5F * (1 - placement.fade_fraction), 0.0F, 1.0F)),
-             std::max(size * 0.13F, unfaded_theme.normal_stroke)});
+             std::max(size * 0.09F, unfaded_theme.normal_stroke)});
     }
     if (placement.held) {
         const Vec2 corner{box.max.x, box.min.y};
@@ -268,9 +280,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     return box;
 }
 
-void HighlightChange(const View& view, Canvas& canvas, const Rect& box) {
-    const float radius = std::min(box.height() * 0.25F, view.theme.corner_radius);
-    FramedRect(canvas, box, radius, view.theme.change_fill,
+void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float corner_radius) {
+    FramedRect(canvas, box, corner_radius, view.theme.change_fill,
                {view.theme.change_outline, view.theme.thin_stroke});
     NoteShown(view, LegendMark::kChange);
 }
@@ -281,15 +292,40 @@ void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text,
         const float width = canvas.MeasureText(text, style).x;
         const Vec2 left = at - Vec2{width * AlignFraction(style.align), 0};
         const Vec2 padding = Vec2{0.18F, 0.52F} * style.size;
-        HighlightChange(view, canvas, {left - padding, left + Vec2{width, 0} + padding});
+        HighlightChange(view, canvas, {left - padding, left + Vec2{width, 0} + padding},
+                        style.size / 4);
         style.color = view.theme.text;
     }
     DrawWithSubscripts(canvas, at, text, style);
 }
 
-void DrawSubjectOutline(const View& view, Canvas& canvas, const Rect& rect, float corner_radius) {
-    canvas.StrokeRect(rect, corner_radius, {view.theme.text, view.theme.normal_stroke * 1.5F});
-    NoteShown(view, LegendMark::kSubject);
+void DrawPointer(Canvas& canvas, const Theme& theme, const Rect& box, float corner_radius) {
+    // The soft band tells it from the solid outline of a committed entry.
+    const float width = Clamp(box.height() * 0.04F, theme.normal_stroke, theme.thick_stroke);
+    canvas.StrokeRect(box.Inset(-width), corner_radius + width,
+                      {theme.accent.WithAlpha(0.25F), 2 * width});
+    canvas.StrokeRect(box, corner_radius, {theme.accent, width});
+}
+
+void PointIfSubject(const View& view, Canvas& canvas, const Target& target, const Rect& box,
+                    float corner_radius) {
+    Theme theme = view.theme;
+    const Narration& page = view.app_state.narration;
+    const bool is_wrong = std::ranges::count(page.wrong_targets, target) > 0;
+    // Among the things that can be chosen, a subject would be taken for a choice.
+    const bool is_subject =
+        view.IsHighlighted(target) && !(target.kind == TargetKind::kServer && view.AsksForTarget());
+    // `DrawPageControls` points at the target of an action.
+    if (!(view.IsSelected(target) || is_subject) || IsActionTarget(view, target)) return;
+    if (is_wrong) theme.accent = theme.alarm;
+    DrawPointer(canvas, theme, box, corner_radius);
+    NoteShown(view, LegendMark::kPointer);
+    if (!is_wrong && std::ranges::count(page.selected_targets, target) == 0) return;
+    const float radius = Clamp(box.height() * 0.14F, 6 * theme.scale, 12 * theme.scale);
+    const Vec2 center = Vec2{box.max.x, box.min.y} + Vec2{-0.3F, 0.3F} * corner_radius;
+    canvas.Disc(center, radius, theme.accent);
+    if (is_wrong) return DrawCheckOrCross(canvas, false, center, 2 * radius, theme.panel_fill);
+    canvas.Disc(center, radius * 0.4F, theme.panel_fill);
 }
 
 void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,

@@ -1,7 +1,8 @@
-// The symbols of the cluster picture and the logs: messages, replies, cuts and change highlights.
+// The symbols of the cluster picture and the logs: messages, cuts, and the two kinds of emphasis.
 //
-// Every reply is a yes or a no: a solid disc with a check, or a hollow one with a cross, so that
-// neither depends on color.
+// A message is a drop in the color of its term, which points at its receiver. A request is solid.
+// A reply is hollow, with a check or a cross, so that its answer does not depend on color.
+// A yellow highlight marks what has changed, and a blue pointer where to look.
 #pragma once
 
 #include <cstddef>
@@ -20,6 +21,7 @@ namespace render::views {
 // The marks that the legend explains while they are on screen.
 enum class LegendMark : std::uint8_t {
     kChange,
+    kPointer,
     kTally,
     // Messages.
     kVoteRequest,
@@ -49,16 +51,13 @@ enum class LegendMark : std::uint8_t {
     kViolation,
     kCut,
     kClient,
-    kSubject,
     // Logs.
     kDashedEntry,
     kSolidEntry,
     kCommitIndex,
     kUnsavedEntry,
     kSkippedEntry,
-    kLostEntry,
     kDamagedEntry,
-    kSubjectEntry,
     kSnapshotBlock,
     kFoldedEntries,
     kStateColumn,
@@ -73,7 +72,7 @@ enum class LegendMark : std::uint8_t {
 void NoteShown(const View& view, LegendMark mark);
 [[nodiscard]] bool IsShown(const View& view, LegendMark mark);
 
-// Draws a reply in a square of side `size` around `center`. `kNone` is an empty outline.
+// Draws the result of a check in a circle of diameter `size`. `kNone` is an empty outline.
 void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
                 float size);
 
@@ -101,32 +100,38 @@ struct MessageSymbol {
 struct MessagePlacement {
     Vec2 center{};
     float size = 24;              // The side of a square symbol.
-    Vec2 direction{};             // A unit vector toward the receiver; zero for no arrowhead.
+    Vec2 direction{};             // A unit vector toward the receiver; zero for no tip.
     float fade_fraction = 0;      // From 0, fully visible, to 1, invisible.
     bool held = false;            // Waits on its link.
     bool lost = false;            // Struck through.
-    bool is_outlined = false;     // By a lesson. The arrowhead then lies beyond the outline.
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
     std::size_t count = 1;        // The number of messages that the symbol stands for.
     float count_font_size_min = 0;
 };
 
-// Returns the size of the symbol without its arrowhead.
+// Returns the size of the symbol without its tip.
 [[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
-// Draws `symbol`, and returns its bounds without the arrowhead.
+// Returns where the symbol's tip ends, relative to its center.
+[[nodiscard]] Vec2 TipOf(const MessageSymbol& symbol, const MessagePlacement& placement);
+
+// Draws `symbol`, and returns its bounds without the tip.
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
                  const MessagePlacement& placement);
 
-// Fills `box` with the color that marks a change. Call it before drawing the changed content.
-void HighlightChange(const View& view, Canvas& canvas, const Rect& box);
+// Marks `box` as changed by the latest step. Call it before drawing the changed content.
+void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float corner_radius);
 // Draws `text`, on the highlight if it `has_changed`.
 void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
                bool has_changed);
 
-// Outlines the server or the message that a lesson's page is about. The user's own selection looks
-// different; see `DrawSelection`. It is not for entries, whose outline says what is committed.
-void DrawSubjectOutline(const View& view, Canvas& canvas, const Rect& rect, float corner_radius);
+// Draws the pointer around `box`: at what a page is about, what it asks the student to click, or
+// what the user has selected.
+void DrawPointer(Canvas& canvas, const Theme& theme, const Rect& box, float corner_radius);
+// Draws the pointer around `box` if `target` is selected or is the subject of the page. A chosen
+// answer also gets a dot, and a wrong one a cross.
+void PointIfSubject(const View& view, Canvas& canvas, const Target& target, const Rect& box,
+                    float corner_radius);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
 // segment.

@@ -256,19 +256,19 @@ constexpr float kSetNameWidth = 2.1F;
 constexpr float kTallyTextGap = 0.5F;
 
 // A yes is solid and a no is struck out, so that neither depends on color.
-void DrawVoter(const View& view, Canvas& canvas, const QuorumTally::Voter& voter, const Rect& box,
-               float font_size, bool is_named) {
+void DrawVoter(const View& view, Canvas& canvas, const QuorumTally::Voter& voter, Color hue,
+               const Rect& box, float font_size, bool is_named) {
     const Theme& theme = view.theme;
     const bool is_yes = voter.answer == VoteResponse::kYes;
     const bool is_no = voter.answer == VoteResponse::kNo;
-    const Color color = is_yes ? theme.text : is_no ? theme.alarm : theme.text_muted;
+    const Color color = is_yes ? hue : is_no ? theme.alarm : theme.text_muted;
     FramedRect(canvas, box, box.width() * 0.15F, is_yes ? color : theme.panel_fill,
                {color, theme.thin_stroke});
     if (is_no)
         canvas.Line({box.min.x, box.max.y}, {box.max.x, box.min.y}, {color, theme.thin_stroke});
     if (!is_named) return;
     const std::string name = ShortName(view, voter.id);
-    const TextStyle style{is_yes ? theme.panel_fill : color, font_size,
+    const TextStyle style{is_yes ? theme.text_on_accent : color, font_size,
                           is_yes ? FontKind::kSemiBold : FontKind::kRegular, Align::kCenter};
     canvas.Text(box.center(), name, FittedStyle(canvas, name, style, box.width(), 1));
 }
@@ -340,11 +340,17 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
         return Rect{center - half, center + half};
     };
     for (std::size_t i = 0; i < count; ++i) {
-        if (tally.voters[i].is_new)
-            HighlightChange(view, canvas, box_of(i).Inset(-0.19F * font_size));
+        if (!tally.voters[i].is_new) continue;
+        Rect box = box_of(i);
+        while (i + 1 < count && tally.voters[i + 1].is_new) box = Union(box, box_of(++i));
+        HighlightChange(view, canvas, box.Inset(-0.19F * font_size), 0.3F * font_size);
     }
+    const raft::Term term = view.cluster.Has(tally.counter)
+                                ? view.cluster.server(tally.counter).node().current_term()
+                                : 1;
+    const Color hue = theme.Term(HueOf(ColorTermOf(view, term))).outline;
     for (std::size_t i = 0; i < count; ++i)
-        DrawVoter(view, canvas, tally.voters[i], box_of(i), font_size,
+        DrawVoter(view, canvas, tally.voters[i], hue, box_of(i), font_size,
                   count <= tally.box_count_max);
     if (tally.quorum_size == 0) return;
     const float x = start.x + static_cast<float>(quorum) * pitch + kMajorityGap / 2 * font_size;

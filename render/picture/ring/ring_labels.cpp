@@ -100,11 +100,13 @@ void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
     const Server* const earlier = ServerBeforeStep(view, node.id());
     if (earlier == nullptr || view.app_state.step == nullptr || !view.Shows(ScreenPart::kProgress))
         return;
+    const bool is_highlighted = HasServerChanged(view, view.cluster.server(node.id()));
     const auto add = [&](std::string text) {
         if (label.lines.size() <= kLinesMax)
             label.lines.push_back({.text = label.lines.size() < kLinesMax ? std::move(text) : "…",
+                                   .color = view.theme.text,
                                    .is_bold = true,
-                                   .has_changed = true});
+                                   .has_changed = !is_highlighted});
     };
     if (node.leading() == nullptr && node.leader() && node.leader() != earlier->node().leader())
         add(view.translator.Say(_("follows {server}"),
@@ -167,11 +169,17 @@ void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
     const bool is_undecided = term_has(DisplayRole::kCandidate) && !term_has(DisplayRole::kLeader);
     if (!node.voted_for() || !(is_undecided || (is_new && view.app_state.step != nullptr))) return;
     label.spec.is_optional = label.lines.empty();
+    const Server& server = view.cluster.server(node.id());
+    // The reply waits for the disk, and a crash before then undoes the vote.
+    const raft::HardState& saved = server.disk().durable().hard_state;
+    const bool is_saving =
+        view.style.shows_disk_writes && server.disk().has_pending_writes() &&
+        (saved.term != node.current_term() || saved.voted_for != node.voted_for());
     label.lines.push_back(
-        {view.translator.Say(_("voted for {server}"),
+        {view.translator.Say(is_saving ? _("saving vote for {server}") : _("voted for {server}"),
                              {{"server", view.translator.Server(*node.voted_for())}}),
          view.theme.text_muted, true});
-    label.lines.back().has_changed = is_new;
+    label.lines.back().has_changed = is_new && !HasServerChanged(view, server);
 }
 
 // Adds "2 votes" for a candidate. A joint configuration has no single count.

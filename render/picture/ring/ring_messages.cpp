@@ -399,7 +399,6 @@ class MessageGroups {
                               traveler.fade_progress ? 0.2F + 0.4F * *traveler.fade_progress : 0,
                           .held = traveler.is_held,
                           .lost = traveler.fade_progress.has_value(),
-                          .is_outlined = IsPointedAt(view_, traveler),
                           .command_font_size = CommandFontSize(traveler, length),
                           .count_font_size_min = style.keeps_ring_font ? style.ring_font_min : 0},
             .lane = lane,
@@ -428,7 +427,7 @@ class MessageGroups {
     std::vector<const Traveler*> shown_{};                       // For each symbol.
 };
 
-// Estimates the area of servers and labels that `box` covers.
+// Estimates the area of servers, labels and notes that `box` covers.
 float AreaOnCluster(const RingScene& scene, const Rect& box) {
     float depth = 0;
     for (const Vec2 center : scene.layout.node_centers)
@@ -436,6 +435,9 @@ float AreaOnCluster(const RingScene& scene, const Rect& box) {
             std::max(scene.layout.node_radius - Distance(center, NearestIn(box, center)), 0.0F);
     for (const SceneLabel& label : scene.labels) {
         if (label.box.Overlaps(box)) depth += Intersection(label.box, box).height();
+    }
+    for (const SceneLink& link : scene.links) {
+        if (link.note.box.Overlaps(box)) depth += Intersection(link.note.box, box).height();
     }
     return depth * box.width();
 }
@@ -452,7 +454,7 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
     };
     std::vector<SceneMessage*> symbols;
     for (SceneMessage& symbol : scene.messages) {
-        if (symbol.message != nullptr) symbols.push_back(&symbol);
+        if (symbol.message != nullptr || avoids_all) symbols.push_back(&symbol);
     }
     // A short lane has the fewest places, so its symbol chooses first.
     std::ranges::stable_sort(symbols, {}, [](const SceneMessage* symbol) {
@@ -462,14 +464,15 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
         const auto offset_to = [&](float fraction) {
             return PointOn(symbol->lane, fraction) - PointOn(symbol->lane, symbol->fraction);
         };
+        const Rect bounds = symbol->bounds();
         const auto covered_area = [&](Vec2 offset) {
-            const Rect box =
-                Rect{symbol->box.min + offset, symbol->box.max + offset}.Inset(-kSymbolGap);
+            const Rect box = Rect{bounds.min + offset, bounds.max + offset}.Inset(-kSymbolGap);
             float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
             for (const SceneMessage* const other : symbols) {
                 if (other == symbol) break;
-                if (!other->box.Overlaps(box)) continue;
-                const Rect common = Intersection(other->box, box);
+                const Rect other_bounds = other->bounds();
+                if (!other_bounds.Overlaps(box)) continue;
+                const Rect common = Intersection(other_bounds, box);
                 if (avoids_all || other->lane.from == symbol->lane.from ||
                     (other->symbol.type == symbol->symbol.type &&
                      RequesterOf(*other) == RequesterOf(*symbol)))
@@ -479,14 +482,13 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
         };
         Vec2 best{};
         float least_area = covered_area(best);
-        // On a phone, a lane may be too short for its symbols. They then use the link from rim to
-        // rim, and stand beside it only if that is full.
+        // A lane may be too short for its symbols. They then use the link from rim to rim, and
+        // stand beside it only if that is full.
         const float length = std::max(Distance(symbol->lane.from, symbol->lane.to), 1.0F);
-        const bool is_short = avoids_all && length < 2 * symbol->placement.size;
-        const float overrun =
-            is_short && !symbol->is_stopped ? scene.layout.node_radius / 2 / length : 0;
+        const bool may_overrun = avoids_all && !symbol->is_stopped && symbol->message != nullptr;
+        const float overrun = may_overrun ? scene.layout.node_radius / 2 / length : 0;
         const Vec2 along = symbol->placement.direction * (symbol->placement.size / 4);
-        const int row_count = is_short ? kRows : 1;
+        const int row_count = avoids_all ? kRows : 1;
         for (int row = 1; row <= row_count && least_area > 0; ++row) {
             for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
                 const float fraction = symbol->fraction + alternate(i) / kPlaces * (1 + overrun);
@@ -518,6 +520,63 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
         const Vec2 half = metrics.MeasureText(symbol.size.text, style) * 0.5F + Vec2{gap, 0};
         const Vec2 at{symbol.box.center().x, symbol.box.max.y + half.y + gap};
         symbol.size.box = {at - half, at + half};
+    }
+}
+
+// Returns what the picture calls a message of this kind.
+std::string NameOf(const View& view, const MessageSymbol& symbol) {
+    using enum raft::MessageType;
+    if (!raft::IsReply(symbol.type))
+        return symbol.is_routine ? view.Say(_("heartbeat", "an arrow")) : raft::NameOf(symbol.type);
+    if (symbol.type != kRequestVoteReply && symbol.type != kPreVoteReply)
+        return view.Say(symbol.is_success ? _("success", "a reply") : _("rejection", "a reply"));
+    return view.Say(!symbol.is_success             ? _("denial", "an arrow")
+                    : symbol.type == kPreVoteReply ? _("pre-vote", "an arrow")
+                                                   : _("vote", "an arrow"));
+}
+
+// Returns how badly a name in `box` would fit beside `owner`: the number of links through it, or
+// nullopt if it would cover something or could be taken for the name of another message.
+std::optional<int> ClutterAt(const RingScene& scene, const SceneMessage& owner, const Rect& box) {
+    const auto is_near = [&](const SceneMessage& other) {
+        return other.name.box.Overlaps(box) || other.size.box.Overlaps(box) ||
+               (&other != &owner && other.bounds().Inset(-box.height() / 2).Overlaps(box));
+    };
+    if (!IsFree(scene.layout, box) || std::ranges::any_of(scene.messages, is_near)) return {};
+    return static_cast<int>(std::ranges::count_if(scene.links, [&](const SceneLink& link) {
+        return link.is_drawn &&
+               (Crosses(link.lane, box.min, box.max) ||
+                Crosses(link.lane, {box.min.x, box.max.y}, {box.max.x, box.min.y}));
+    }));
+}
+
+// Names one message of each kind, where the name is the easiest to read.
+void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
+    const TextStyle style{view.theme.text_muted, scene.spec.min_font_size, FontKind::kSemiBold,
+                          Align::kCenter};
+    std::map<std::string, std::vector<SceneMessage*>> symbols_by_name;
+    for (SceneMessage& symbol : scene.messages) {
+        if (symbol.message != nullptr && symbol.is_in_flight && !symbol.is_stopped)
+            symbols_by_name[NameOf(view, symbol.symbol)].push_back(&symbol);
+    }
+    for (const auto& [name, symbols] : symbols_by_name) {
+        const Vec2 half = metrics.MeasureText(name, style) * 0.5F;
+        std::optional<int> least_clutter;
+        std::pair<SceneMessage*, Rect> best{};
+        for (SceneMessage* const symbol : symbols) {
+            // This leaves room for the pointer.
+            const Rect around = symbol->box.Inset(-0.5F * symbol->placement.size - 1);
+            const Vec2 reach = (around.max - around.min) * 0.5F + half;
+            for (const Vec2 side : {Vec2{1, 0}, Vec2{-1, 0}, Vec2{0, 1}, Vec2{0, -1}}) {
+                const Vec2 at = around.center() + Vec2{side.x * reach.x, side.y * reach.y};
+                const Rect box{at - half, at + half};
+                const std::optional<int> clutter = ClutterAt(scene, *symbol, box);
+                if (!clutter || (least_clutter && *least_clutter <= *clutter)) continue;
+                least_clutter = clutter;
+                best = {symbol, box};
+            }
+        }
+        if (least_clutter) best.first->name = {name, style, best.second};
     }
 }
 
@@ -617,6 +676,8 @@ void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
     MessageGroups(view, scene).AddAll();
     if (scene.messages.size() <= kSpreadMax) SpreadMessages(scene, view.style.spreads_messages);
     AddSizes(view, metrics, scene);
+    if (view.style.names_messages && scene.messages.size() <= kSpreadMax)
+        AddNames(view, metrics, scene);
     for (const auto& [hop, cut_event] : view.cluster.network().client_cuts()) {
         if (CardOf(view, scene, hop) == nullptr) continue;
         scene.client_cuts.push_back(LaneToClient(view, scene, hop));

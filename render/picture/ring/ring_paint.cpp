@@ -153,21 +153,23 @@ void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
 
 void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
                   const Target& pointed_target) {
-    const bool is_highlighted =
-        symbol.placement.is_outlined || (symbol.is_in_flight && symbol.target() == pointed_target);
     MessagePlacement placement = symbol.placement;
     // The messages at a cut were sent at different times, so their number tells nothing.
     if (symbol.is_stopped) placement.count = 1;
-    const Rect outline = symbol.box.Inset(-0.25F * placement.size);
-    const bool is_requested = symbol.is_in_flight && IsActionTarget(view, symbol.target());
-    const bool is_selected = symbol.is_in_flight && view.IsSelected(symbol.target());
-    if (is_highlighted && !is_requested && !is_selected) {
-        const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
-        DrawSubjectOutline(view, canvas, outline, placement.size * (is_round ? 0.8F : 0.4F));
-    }
     const Rect box = DrawMessage(canvas, view.theme, symbol.symbol, placement);
-    if (is_requested) MarkIfActionTarget(view, symbol.target(), outline);
-    if (is_selected && !is_requested) DrawSelection(canvas, view.theme, outline);
+    if (symbol.is_in_flight) {
+        const Rect outline = box.Inset(-0.4F * placement.size);
+        const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
+        const float radius = is_round ? outline.height() / 2 : 0.5F * placement.size;
+        if (symbol.target() == pointed_target) {
+            DrawPointer(canvas, view.theme, outline, radius);
+        } else {
+            PointIfSubject(view, canvas, symbol.target(), outline, radius);
+        }
+        MarkIfActionTarget(view, symbol.target(), outline);
+    }
+    if (const SceneText& name = symbol.name; !name.text.empty())
+        canvas.Text(name.box.center(), name.text, name.style);
     PaintPlate(canvas, view.theme, symbol.size);
     if (view.report != nullptr) {
         for (const raft::Message* member : symbol.members)
@@ -241,6 +243,8 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
     const RingLayout& ring = scene.layout;
     PaintAreas(view, canvas, scene);
     PaintNetworkChanges(view, canvas, scene);
+    for (const SceneServer& server : scene.servers)
+        HighlightServerChange(view, canvas, view.cluster.servers()[server.slot], server.placement);
     if (view.cluster.network().has_cuts()) NoteShown(view, LegendMark::kCut);
     for (const Lane& cut : ring.cuts) {
         if (ring.is_reseating) break;  // A server that passes through a cut would contradict it.
@@ -256,9 +260,6 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
     for (const auto& [slot, placement, is_prominent] : scene.servers) {
         DrawServer(view, canvas, view.cluster.servers()[slot], placement);
         if (placement.is_faded) NoteShown(view, LegendMark::kFadedServer);
-        MarkIfActionTarget(
-            view, {TargetKind::kServer, slot, 0},
-            Rect{placement.center, placement.center}.Inset(-1.3F * placement.radius));
     }
     for (const Lane& cut : scene.client_cuts) {
         const auto reverse = std::ranges::find(scene.client_cuts, cut.to, &Lane::from);

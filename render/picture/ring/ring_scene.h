@@ -69,8 +69,14 @@ struct SceneMessage {
     // The messages that the symbol stands for, except those of clients.
     std::vector<const raft::Message*> members{};
     SceneText size{};  // Of a large message.
+    SceneText name{};  // Of the first message of its kind, if there is room.
 
     [[nodiscard]] Target target() const { return {TargetKind::kMessage, id, 0}; }
+    // Returns `box`, extended to the tip.
+    [[nodiscard]] Rect bounds() const {
+        const Vec2 tip = placement.center + TipOf(symbol, placement);
+        return Union(box, {tip, tip});
+    }
 };
 
 // Its pointers are valid as long as the view's cluster and events do not change.

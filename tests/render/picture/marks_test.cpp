@@ -1,8 +1,10 @@
 // Steps through runs, and tests that each mark of the picture tells the truth: the outlines of
-// entries, the highlight, the tally, the state machines, the arrowheads and the legend.
+// entries, the highlight, the tally, the state machines, the messages and the legend.
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 #include <functional>
 #include <map>
 #include <set>
@@ -201,19 +203,13 @@ LegendMark ExpectedMark(const SceneMessage& message) {
 std::map<LegendMark, bool> MarksIn(const Picture& picture) {
     using enum LegendMark;
     const RecordingCanvas& paper = picture.paper;
-    // The key below the logs has a sample of the color.
-    const auto is_highlight = [&](const Shape& shape) {
-        return shape.color == kTheme.change_fill &&
-               !picture.logs.footer.Contains(shape.bounds.center());
-    };
     std::map<LegendMark, bool> marks{
-        {kChange, std::ranges::any_of(paper.shapes(), is_highlight)},
+        {kChange, std::ranges::count(paper.shapes(), kTheme.change_fill, &Shape::color) > 0},
         {kTally, !picture.ShapesIn(picture.logs.tally_box, ShapeKind::kText).empty()},
         {kCrashed, paper.Count(ShapeKind::kDisc, kTheme.down_fill) > 0},
         {kTimer, paper.Count(ShapeKind::kArc, kTheme.timer_color) > 0},
         {kShadedRow, paper.Count(ShapeKind::kFill, kTheme.down_fill) > 0},
-        {kLostEntry,
-         paper.Count(ShapeKind::kFill, Mix(kTheme.panel_fill, kTheme.alarm, 0.16F)) > 0},
+
         {kComparison, picture.logs.comparison.has_value()},
         {kCut, !picture.ring.layout.cuts.empty()}};
     for (const LegendMark mark :
@@ -257,8 +253,9 @@ TEST_CASE("marks: no entry looks committed on a server that does not know it") {
                 const std::vector<Shape> outlines =
                     picture.ShapesIn(cell.second, ShapeKind::kStroke);
                 REQUIRE_FALSE(outlines.empty());
-                // This includes the outline of a comparison.
-                for (const Shape& outline : outlines) CHECK(outline.dashed == !is_known);
+                // This includes the outline of a comparison, but not the rim of the highlight.
+                for (const Shape& outline : outlines)
+                    CHECK((outline.dashed == !is_known || outline.color == kTheme.change_outline));
             }
         }
     });
@@ -284,21 +281,6 @@ TEST_CASE("marks: a commitIndex among folded entries parts the solid blocks from
                 CHECK(outline.dashed == (outline.bounds.center().x > bars[0].bounds.center().x));
         });
     }
-}
-
-TEST_CASE_FIXTURE(SteppedScreen,
-                  "marks: an overwritten entry leaves the low rows of slides evenly spaced") {
-    Play("cluster 7\ngiven S1 term 1 log [1:x=1]\n");
-    Draw([&](View view) {
-        FigurePanel panel{.log_columns = {.overwritten_servers = {NodeAt(3)},
-                                          .slide_size = {560, 22 * kTheme.font_size.tiny}},
-                          .is_slide = true};
-        view.report = view.figure_panel = &panel;
-        view.style = PictureStyleOf(view);
-        const LogScene scene = Picture(view).logs;
-        CHECK(scene.logs[3].row_layout.top_left.y - scene.logs[2].row_layout.top_left.y ==
-              doctest::Approx(scene.row.row_pitch));
-    });
 }
 
 TEST_CASE("highlight: an entry or a state machine has it exactly if the step has changed it") {
@@ -332,7 +314,7 @@ TEST_CASE("highlight: an entry or a state machine has it exactly if the step has
     CHECK(seen.size() == 4);
 }
 
-TEST_CASE("highlight: a role or a term has it exactly if the step has changed it") {
+TEST_CASE("highlight: a server has it, once, exactly if the step has changed its role or term") {
     ForEachRandomStep([&](const View& view, const Picture& picture) {
         if (picture.ring.layout.detail_level != DetailLevel::kFull) return;
         for (const SceneServer& disc : picture.ring.servers) {
@@ -344,11 +326,10 @@ TEST_CASE("highlight: a role or a term has it exactly if the step has changed it
             const std::string old_title =
                 ServerTitle(*view.app_state.earlier_cluster, earlier, view.translator);
             const std::string old_term = "term " + std::to_string(earlier.node().current_term());
-            CHECK_FALSE(picture.IsHighlighted(lines.at(0).bounds.center()));
-            CHECK(picture.IsHighlighted(lines.at(1).bounds.center()) ==
-                  (lines[1].text != old_title));
-            CHECK(picture.IsHighlighted(lines.at(2).bounds.center()) ==
-                  (lines[2].text != old_term));
+            const auto fills = picture.ShapesIn(Rect{center, center}.Inset(-disc.placement.radius),
+                                                ShapeKind::kFill);
+            CHECK(std::ranges::count(fills, kTheme.change_fill, &Shape::color) ==
+                  (lines.at(1).text != old_title || lines.at(2).text != old_term ? 1 : 0));
         }
     });
 }
@@ -363,6 +344,7 @@ TEST_CASE("highlight: it covers no text and no part of a log") {
                 if (!shape.text.empty())
                     return shape.bounds.Inset(0.2F * shape.bounds.height())
                         .Overlaps(highlight->bounds);
+                if (shape.color == kTheme.change_outline) return false;
                 const bool is_mark = shape.kind == ShapeKind::kStroke || shape.color == kTheme.text;
                 return is_mark && kLogsArea.Contains(shape.bounds.center()) &&
                        shape.bounds.Inset(1).Overlaps(highlight->bounds);
@@ -391,6 +373,65 @@ TEST_CASE("highlight: there is none at rest, or during a question") {
     }
     screen.app_state.narration.state = Narration::State::kQuestion;
     CHECK_FALSE(has_highlight());
+}
+
+// ---- Messages ----
+
+TEST_CASE(
+    "messages: where Step stops in the demonstrations, none hides another or a server's text") {
+    int stop_count = 0;
+    const auto check = [&](const View& view, const Rect& area) {
+        RecordingCanvas paper;
+        const RingScene ring = RingSceneOf(view, paper, area);
+        PaintCluster(view, paper, ring);
+        for (const SceneMessage& message : ring.messages) {
+            for (const SceneMessage& other : ring.messages)
+                CHECK_MESSAGE((&other == &message || !other.box.Inset(1).Overlaps(message.box)),
+                              raft::NameOf(message.symbol.type), " at ", message.box.min.x, ", ",
+                              message.box.min.y);
+            for (const Shape& shape : paper.shapes()) {
+                // The line's height includes room above and below the letters.
+                const Rect ink = shape.bounds.Inset(0.2F * shape.bounds.height());
+                CHECK_MESSAGE((shape.text.empty() || !ink.Overlaps(message.box)), shape.text);
+            }
+        }
+        stop_count += 1;
+    };
+    for (const auto& demo : std::filesystem::directory_iterator("tests/paper/demos")) {
+        std::ostringstream script;
+        script << std::ifstream(demo.path()).rdbuf();
+        SteppedScreen screen;
+        screen.Play(script.str());
+        const Micros end = screen.history.now();
+        screen.history.SeekToTime(0);
+        while (screen.history.now() < end) {
+            screen.Step();
+            // The cluster's area on a phone, and in windows of 1280x720 and 1920x1080.
+            for (const Vec2 size : {Vec2{390, 330}, Vec2{720, 470}, Vec2{1080, 780}}) {
+                INFO(demo.path().stem().string(), " at ", screen.history.now(), ", width ", size.x);
+                screen.Draw([&](const View& view) { check(view, {{}, size}); });
+            }
+        }
+    }
+    CHECK(stop_count > 300);
+}
+
+TEST_CASE_FIXTURE(SteppedScreen, "messages: one of each kind is named, while time stands still") {
+    const auto names = [&] {
+        std::multiset<std::string> found;
+        Draw([&](const View& view) {
+            for (const SceneMessage& message : Picture(view).ring.messages) {
+                if (!message.name.text.empty()) found.insert(message.name.text);
+            }
+        });
+        return found;
+    };
+    Play(kFixedTiming + "timeout S1\nrun 3ms\n");
+    CHECK(names() == std::multiset<std::string>{"RequestVote"});
+    Play("run 7ms\n");
+    CHECK(names() == std::multiset<std::string>{"vote"});
+    app_state.playing = true;
+    CHECK(names().empty());
 }
 
 // ---- The tally ----
@@ -561,8 +602,10 @@ TEST_CASE_FIXTURE(SteppedScreen, "marks: after a heartbeat, the leader shows who
     Draw([&](const View& view) { CHECK(Picture(view).paper.HasText("by S3 S4")); });
 }
 
-TEST_CASE("marks: each message lies on its own link, with an arrowhead toward its receiver") {
-    ForEachRandomStep([&](const View& view, const Picture& picture) {
+TEST_CASE("marks: each message lies on its own link, and points at its receiver") {
+    ForEachRandomStep([&](View view, const Picture& /*picture*/) {
+        view.style.spreads_messages = false;  // At rest, a message may step aside for another.
+        const Picture picture(view);
         const RingLayout& ring = picture.ring.layout;
         for (const SceneMessage& one : picture.ring.messages) {
             RecordingCanvas paper;

@@ -319,10 +319,10 @@ TEST_CASE("figure: a panel marks what is new and lost since the last panel in it
     };
     const std::string overwritten = drawn("bookmark:before", "bookmark:after");
     CHECK(Times(overwritten, "#C4262B\">x=1<") == 1);
-    CHECK((Has(overwritten, "new entry") && Has(overwritten, "struck out: deleted")));
+    CHECK((Has(overwritten, "new entry") && Has(overwritten, "replaced")));
     for (const std::string& svg :
          {drawn("bookmark:after", "bookmark:instead"), drawn("bookmark:after", "bookmark:before")})
-        CHECK_FALSE((Has(svg, "new entry") || Has(svg, "struck out")));
+        CHECK_FALSE((Has(svg, "new entry") || Has(svg, "replaced")));
 }
 
 TEST_CASE("figure: a bookmark can have any title, and a caption") {

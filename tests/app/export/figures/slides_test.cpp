@@ -376,9 +376,9 @@ TEST_CASE("slides: a recap has the logs of its cluster's earlier slides, also of
     REQUIRE(deck.slides.size() == 6);
     // Without earlier slides, it shows the cluster as it is.
     CHECK(Has(exports::SvgOf(deck.slides[1].figure), ">30<"));
-    CHECK_FALSE(Has(exports::SvgOf(deck.slides[4].figure), ">41<"));
+    CHECK_FALSE(Has(exports::SvgOf(deck.slides[4].figure), ">x=1<"));
     const std::string recap = exports::SvgOf(deck.slides[5].figure);
-    CHECK(Has(recap, ">41<"));
+    CHECK(Has(recap, ">x=1<"));
     const auto& picture = deck.slides[5].content.picture;
     REQUIRE(picture.upright_drawing != nullptr);
     CHECK(picture.upright_drawing->area().width() < picture.bounds.width() / 2);

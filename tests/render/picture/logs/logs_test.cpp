@@ -212,12 +212,12 @@ TEST_CASE("logs: an entry keeps its place and its look while the run goes on") {
         const auto& shapes = logs.canvas.shapes();
         const auto command = std::ranges::find(shapes, "y=1", &Shape::text);
         REQUIRE(command != shapes.end());
-        CHECK(std::prev(command)->text == "1");
+        CHECK(std::prev(command)->text == "term 1");
         return std::vector{logs.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds,
                            std::prev(command)->bounds, command->bounds};
     };
     const std::vector<Rect> first = look();
-    CHECK(first[1].height() > first[2].height());
+    CHECK(first[1].height() < first[2].height());
     for (const char* const script : {"put x 1\nrun 100ms\n", "put x 2\nrun 100ms\n",
                                      "crash S1\nrun 900ms\n", "put x 3\nrun 900ms\n"}) {
         screen.Play(script);
@@ -243,14 +243,18 @@ TEST_CASE("logs: a command that does not fit is left out, and shown on hover") {
     CHECK(screen.ShowsText("key=a-rather-long-value"));
 }
 
-TEST_CASE("logs: a lesson's logs are centered") {
+TEST_CASE("logs: in a lesson, a new entry moves no other") {
     HeadlessScreen screen;
-    screen.Play("cluster 3\ngiven S1 term 2 log [1:a=1 1:b=2 2:c=3]\n");
+    screen.ui.reduced_motion = true;
+    screen.Play("cluster 3\ntimeout S1\nput a 1\nrun 100ms\n");
     screen.app_state.narration = {.state = Narration::State::kWaiting,
                                   .kind = RunKind::kCourseLesson};
-    const DrawnLogs logs(screen, {{0, 0}, {1280, 300}});
-    const float right = logs.canvas.First(ShapeKind::kFill, kTheme.Term(1).fill).bounds.max.x;
-    CHECK(std::abs(logs.BoxOf("S1").min.x - (1280 - right)) < 20);
+    const auto first_entry = [&] { return DrawnLogs(screen, {{0, 0}, {614, 340}}).BoxOf("a=1"); };
+    const Rect place = first_entry();
+    for (int i = 0; i < 4; ++i) {
+        screen.Play("put b 2\nrun 100ms\n");
+        CHECK(first_entry() == place);
+    }
 }
 
 TEST_CASE("logs: a page on nextIndex shows it large, with an arc for each rejection") {
@@ -264,7 +268,7 @@ TEST_CASE("logs: a page on nextIndex shows it large, with an arc for each reject
                                   .visible_parts = std::vector{kLogs, kTerms, kProgress},
                                   .kind = RunKind::kCourseLesson};
     const DrawnLogs logs(screen);
-    CHECK(logs.BoxOf("nextIndex = 3").height() > logs.BoxOf("a=1").height());
+    CHECK(logs.BoxOf("nextIndex = 3").height() > 2 * kTheme.font_size.small);
     CHECK_FALSE(logs.BoxOf("nextIndex = 3").Overlaps(logs.BoxOf("matchIndex = 0")));
     CHECK(logs.canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 2);
     screen.Play("run until S1 match S2 4\n");
@@ -340,7 +344,7 @@ TEST_CASE("logs: the consistency check also meets no entry, the start of a log, 
         const auto start = Compared(screen, kRetry + kRetry).value();
         CHECK((start.check_result == raft::VoteResponse::kYes && start.receiver_log_index == 0));
         const DrawnLogs logs(screen);
-        CHECK(logs.canvas.First(ShapeKind::kPolyline, kTheme.text).bounds.max.x <
+        CHECK(logs.canvas.First(ShapeKind::kPolyline, kTheme.accent).bounds.max.x <
               logs.BoxOf("x=1").min.x);
     }
     HeadlessScreen screen;
@@ -349,40 +353,33 @@ TEST_CASE("logs: the consistency check also meets no entry, the start of a log, 
           "S2's snapshot matches");
 }
 
-TEST_CASE("logs: a deleted entry is struck out with its text, in its own column, for a while") {
+TEST_CASE("logs: replaced entries are named after their log, for a while") {
+    const std::string note = "← replaced y=2, z=2";
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
     CHECK(Compared(screen, kDiverged + kSend + kRetry).value().has_deleted);
     const DrawnLogs logs(screen);
-    const Rect overwritten = logs.RedText("y=2").value();
-    CHECK(overwritten.center().x == doctest::Approx(logs.BoxOf("y=3").center().x));
-    CHECK(overwritten.center().y > logs.BoxOf("y=3").center().y);
-    CHECK(logs.RedText("z=2").value().min.x > overwritten.max.x);
-    CHECK(logs.canvas.Count(ShapeKind::kLine, kTheme.alarm.WithAlpha(0.6F)) == 2);
+    const Rect corner = logs.canvas.First(ShapeKind::kPolygon, kTheme.alarm).bounds;
+    CHECK(corner.min.x < logs.BoxOf("y=3").min.x);
+    CHECK(corner.min.y > logs.BoxOf("y=3").max.y);  // In the second row.
+    CHECK(logs.RedText(note).value().min.x > logs.BoxOf("y=3").max.x);
+    CHECK(logs.RedText(note).value().min.y > corner.min.y);
+    // The old entry leaves its slot at once, and so never looks committed.
+    CHECK_FALSE(logs.canvas.HasText("y=2"));
     screen.Play("run 100ms\n");
-    CHECK(DrawnLogs(screen).RedText("y=2"));
+    CHECK(DrawnLogs(screen).RedText(note));
     screen.Play("run 1s\n");
-    CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
+    CHECK_FALSE(DrawnLogs(screen).RedText(note));
     // A page shows what was lost since the page before it.
     screen.app_state.narration = {.state = Narration::State::kWaiting, .previous_page_time = 0};
-    CHECK(DrawnLogs(screen).RedText("y=2"));
+    CHECK(DrawnLogs(screen).RedText(note));
 }
 
 TEST_CASE("logs: a question that opens a script does not show what was deleted before it") {
     HeadlessScreen screen;
     screen.Play(kDiverged + kSend + kRetry);
     screen.app_state.narration.state = Narration::State::kQuestion;
-    CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
-}
-
-TEST_CASE("logs: an overwritten entry leaves its slot at once, and so never looks committed") {
-    HeadlessScreen screen;
-    screen.Play(kDiverged + kSend);
-    const Rect before = DrawnLogs(screen).BoxOf("y=2");
-    screen.Play(kRetry);
-    const DrawnLogs logs(screen);
-    CHECK(logs.RedText("y=2").value().max.y < before.min.y);
-    CHECK(std::ranges::count(logs.canvas.shapes(), "y=3", &Shape::text) == 2);
+    CHECK_FALSE(DrawnLogs(screen).RedText("z=2"));
 }
 
 TEST_CASE("logs: once different entries are applied, only the servers that did so are marked") {
@@ -529,17 +526,19 @@ TEST_CASE("logs: an exercise does not give term 0 to a server whose state it hid
     CHECK(DrawnLogs(screen).canvas.HasText("term 0"));
 }
 
-TEST_CASE("logs: the lesson's highlight differs from a selection, and from a committed entry") {
+TEST_CASE("logs: the subject of a page has the pointer, and a chosen answer also a dot") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ngiven S1 term 1 log [1:x=1]\n");
+    const auto count = [&](ShapeKind kind) {
+        return DrawnLogs(screen).canvas.Count(kind, kTheme.accent);
+    };
+    CHECK(count(ShapeKind::kStroke) == 0);
     screen.app_state.narration.highlighted_targets.entries = {{raft::NodeId{1}, 1}};
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolygon, kTheme.text) == 1);
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.text) == 0);
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 0);
+    CHECK(count(ShapeKind::kStroke) == 1);
+    CHECK(count(ShapeKind::kDisc) == 0);
     screen.app_state.narration = {.selected_targets = {{TargetKind::kEntry, 0, 1}}};
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolygon, kTheme.text) == 0);
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.accent) >= 1);
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 4);
+    CHECK(count(ShapeKind::kStroke) == 1);
+    CHECK(count(ShapeKind::kDisc) == 1);
 }
 
 TEST_CASE("logs: more rows than fit keep a readable height") {

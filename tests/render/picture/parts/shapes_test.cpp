@@ -86,7 +86,7 @@ struct DrawnLog {
         position.column_pitch = 50;
         position.row_pitch = 44;
         position.cell_height = 32;
-        position.fonts.command = 12;
+        position.fonts.size = 12;
         screen.Draw([&](const View& view) {
             DrawLog(view, canvas, view.cluster.servers()[slot].node(), position);
         });
@@ -185,7 +185,7 @@ TEST_CASE("log: an entry is drawn in its index's column, dashed until it is comm
     const Rect second = log.canvas.First(ShapeKind::kFill, kHue.fill).bounds;
     CHECK(second.min.x > 150);
     CHECK(second.max.x < 200);
-    for (const char* text : {"x=1", "1", "y=2", "4"}) CHECK(log.canvas.HasText(text));
+    for (const char* text : {"x=1", "term 1", "y=2", "term 4"}) CHECK(log.canvas.HasText(text));
     CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kHue.outline) == 1);
     CHECK(log.canvas.Count(ShapeKind::kStroke, kTheme.Term(0).outline) == 1);
     const Rect line = log.canvas.First(ShapeKind::kFill, kTheme.text).bounds;

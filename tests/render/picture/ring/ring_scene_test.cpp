@@ -139,7 +139,7 @@ std::vector<std::string> LogTextFaults(const LogScene& scene, const Rect& area,
     return faults;
 }
 
-// Returns what the logs leave out: a row, or an entry or a lost entry in a column that they show.
+// Returns what the logs leave out: a row, an entry in a column that they show, or a lost entry.
 std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
                                       const RecordingCanvas& paper) {
     std::vector<std::string> faults;
@@ -147,21 +147,20 @@ std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
     for (const PlacedLog& placed : scene.logs) {
         const LogRowLayout& row = placed.row_layout;
         const raft::Log& log = placed.server->node().log();
+        const auto has_text = [&](const Rect& box, Color color) {
+            return std::ranges::any_of(paper.shapes(), [&](const Shape& shape) {
+                return !shape.text.empty() && shape.color == color &&
+                       box.Contains(shape.bounds.center());
+            });
+        };
         for (raft::Index index = std::max(row.first_index, log.first_index());
-             index < row.first_index + row.column_count; ++index) {
-            Rect box = CellRect(view.theme, row, index);
-            box.min.y -= row.tab_overhang;
-            const auto has_text = [&](bool is_red) {
-                return std::ranges::any_of(paper.shapes(), [&](const Shape& shape) {
-                    return !shape.text.empty() && (shape.color == view.theme.alarm) == is_red &&
-                           box.Contains(shape.bounds.center());
-                });
-            };
-            if (index <= log.last_index() && !has_text(false))
+             index < row.first_index + row.column_count && index <= log.last_index(); ++index) {
+            if (!has_text(CellRect(view.theme, row, index), view.theme.text_on_term))
                 faults.emplace_back("an entry has no text");
-            if (row.earlier.IsLost(log, index) && !has_text(true))
-                faults.emplace_back("a lost entry has no text");
         }
+        const Rect line{row.top_left, {scene.notes_right, row.top_left.y + row.cell_height}};
+        if (!row.earlier.LostIndexes(log).empty() && !has_text(line, view.theme.alarm))
+            faults.emplace_back("a lost entry has no text");
     }
     return faults;
 }

@@ -72,9 +72,9 @@ std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
         const bool outline = shape.kind == ShapeKind::kStroke;
         const char mark = shape.kind == ShapeKind::kLine && shape.color == kTheme.text ? '|'
                           : !outline || shape.color == kTheme.panel_fill               ? '\0'
-                          : shape.color == kTheme.text                                 ? 'y'
+                          : shape.color == kTheme.text_muted                           ? '.'
                           : shape.color == kTheme.alarm                                ? 'n'
-                                                                                       : '.';
+                                                                                       : 'y';
         if (mark != '\0') marks[{std::lround(at.y), at.x}] = mark;
     }
     std::string text;
@@ -405,7 +405,8 @@ TEST_CASE("ring: a message disappears when it arrives") {
         RecordingCanvas paper;
         RingLayout ring;
         Record(screen, paper, ring);
-        CHECK(paper.Count(ShapeKind::kFill, kTheme.Term(0).outline) == 0);
+        // The only message is the reply.
+        CHECK(screen.ui.view_state.Of<PictureBoxes>().messages.size() == 1);
     }
 }
 
@@ -592,7 +593,7 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
         RecordingCanvas paper;
         RingLayout ring;
         Record(screen, paper, ring);
-        CHECK(paper.Count(ShapeKind::kFill, kTheme.Term(0).outline) == 2);
+        CHECK(paper.Count(ShapeKind::kPolygon, kTheme.Term(0).outline) == 2);
         // The request to S2 was sent first.
         const Vec2 symbol = screen.ui.view_state.Of<PictureBoxes>().messages.at(0).center();
         for (const Lane& cut : ring.cuts) CHECK_FALSE(Crosses(cut, ring.node_centers[0], symbol));
