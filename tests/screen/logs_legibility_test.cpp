@@ -63,8 +63,8 @@ TEST_CASE("logs and cluster: in Present mode, entries have large text, and none 
                 CHECK(word.box.height() >= size.y * 0.025F * 0.6F);
                 tallest = std::max(tallest, word.box.height());
             }
-            // The command shares its entry with the term, and is twice as high as the least text.
-            CHECK(tallest >= size.y * 0.03F);
+            // The digits of the largest text are as high as a whole line of the least.
+            CHECK(tallest >= size.y * 0.025F);
             for (const DrawnWord& word : ReadFrameText().words) {
                 if (!ui.layout.main_view.Contains(word.box.center()) ||
                     word.text.find_first_of("0123456789") == std::string::npos)

@@ -18,6 +18,7 @@
 #include "render/course/course.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring/ring_scene.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -99,7 +100,9 @@ bool IsClockwise(const views::RingLayout& ring) {
 
 // Returns the centers of the servers' names in the logs.
 std::vector<render::Vec2> RowHeads(const FrameText& frame, std::size_t server_count) {
-    const std::vector<DrawnWord> words = WordsIn(frame, "###log-rows");
+    std::vector<DrawnWord> words = WordsIn(frame, "###log-rows");
+    // A configuration entry has names too.
+    std::ranges::sort(words, {}, [](const DrawnWord& word) { return word.box.min.x; });
     std::vector<render::Vec2> centers;
     for (std::size_t number = 1; number <= server_count; ++number) {
         const auto name = std::ranges::find(words, "S" + std::to_string(number), &DrawnWord::text);
@@ -120,6 +123,7 @@ struct Picture {
 // Checks that the rows of a course lesson's logs have not moved, unless the cluster has come or
 // gone.
 void CheckLogsStay(const Picture& now, const Picture& before) {
+    constexpr float kShiftMax = 8;  // In pixels. A name moves up when its term appears below it.
     const auto has_ring = [](const Picture& picture) {
         return std::ranges::count(*picture.narration.visible_parts, ScreenPart::kRing) > 0;
     };
@@ -128,7 +132,7 @@ void CheckLogsStay(const Picture& now, const Picture& before) {
         now.row_heads.size() != before.row_heads.size())
         return;
     for (std::size_t i = 0; i < now.row_heads.size(); ++i)
-        CHECK(Distance(now.row_heads[i], before.row_heads[i]) < 3);
+        CHECK(Distance(now.row_heads[i], before.row_heads[i]) < kShiftMax);
 }
 
 // Turns the pages of one script, as a reader who gives no answers.
@@ -381,6 +385,23 @@ TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appea
         const render::Rect after = area_on(2);
         CHECK(before.width() == doctest::Approx(after.width()).epsilon(0.01));
         CHECK(before.height() == doctest::Approx(after.height()).epsilon(0.01));
+    }
+}
+
+TEST_CASE("stable picture: a note on a server stays in the cluster, whichever tab is open") {
+    session::Workspace workspace(ScriptOf(
+        "seed 9\ncluster 3\nrun until leader S1\nnote S1 \"the leader\"\nsay \"S1 leads.\"\n"));
+    workspace.run().GoToPage(1);
+    for (const views::ViewKind tab : {views::ViewById("events"), views::ViewById("terms"),
+                                      views::ViewById("diagram"), views::ViewById("roles")}) {
+        CAPTURE(static_cast<int>(tab));
+        views::UiState ui{.reduced_motion = true};
+        ui.dock_view = tab;
+        InputDriver driver(workspace, ui);
+        for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
+        const std::vector<render::Rect>& notes = ui.view_state.Of<views::PictureBoxes>().notes;
+        REQUIRE(notes.size() == 1);
+        CHECK(ui.layout.main_view.Contains(notes[0].center()));
     }
 }
 

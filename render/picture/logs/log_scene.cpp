@@ -648,15 +648,18 @@ class LogLayouter {
     // Narrows `pitch` for a lesson, and centers its `count` columns and the margin after them. It
     // leaves room for a few more entries and for a note, so that neither moves the logs.
     [[nodiscard]] float CenterColumns(float pitch, float count, float margin_width) {
-        constexpr float kPlannedCountMin = 4;
         LogRowLayout& row = scene_.row;
         const float available = scene_.right - row.top_left.x;
+        // The name of a configuration needs all the width that it can get.
+        const bool has_wide_cells = HasConfiguration();
         const float planned_count =
-            std::max(static_cast<float>(SettingsOf(view_).given_log_length + 1), kPlannedCountMin);
+            std::max(static_cast<float>(SettingsOf(view_).given_log_length + 1),
+                     has_wide_cells ? 3.0F : 4.0F);
+        const bool plans_note = !has_wide_cells && !ExampleShows(view_, Part::kValues);
         const float legible_pitch = std::max(PitchForCommands(), LegiblePitch());
         const float planned_margin =
             Clamp(available - planned_count * legible_pitch, 0.0F,
-                  ExampleShows(view_, Part::kValues) ? 0 : kAnnotationWidth * scene_.font_size);
+                  plans_note ? std::min(kAnnotationWidth * scene_.font_size, available / 3.5F) : 0);
         pitch =
             std::min(pitch, std::max((available - planned_margin) / planned_count, legible_pitch));
         const float width =

@@ -102,8 +102,8 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
     if (!cell.shows_term) {
         const float size = std::max(std::min(height * 0.5F, box.width() * 0.46F),
                                     std::min(theme.font_size.body, height));
-        command = FitCommand(canvas, cell, {.size = 1}, box.width() - kShortenedTextMargin,
-                             std::round(size));
+        command = FitCommand(canvas, cell, {.size = size, .min_command = 1},
+                             box.width() - kShortenedTextMargin, std::round(size));
         if (command) DrawCommand(canvas, theme, cell, *command, box.center());
     } else if (!cell.label.empty() && fonts.size > 0) {
         if (fonts.shortens_command || height >= kStackedHeightMin * fonts.size) {

@@ -556,7 +556,9 @@ void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
                           Align::kCenter};
     std::map<std::string, std::vector<SceneMessage*>> symbols_by_name;
     for (SceneMessage& symbol : scene.messages) {
-        if (symbol.message != nullptr && symbol.is_in_flight && !symbol.is_stopped)
+        // The target of an action has an arrow beside it.
+        if (symbol.message != nullptr && symbol.is_in_flight && !symbol.is_stopped &&
+            !IsActionTarget(view, symbol.target()))
             symbols_by_name[NameOf(view, symbol.symbol)].push_back(&symbol);
     }
     for (const auto& [name, symbols] : symbols_by_name) {

@@ -65,7 +65,10 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
         // "Legend", and above it "Why no leader?" or "Reset layout".
         const float em = style.keeps_ring_font ? font_size : view.theme.font_size.small;
         const Rect one_row{inner.max - Vec2{3.4F, 1} * em, inner.max};
-        const Rect two_rows{inner.max - Vec2{6.6F, 1 + kCornerLinkPitchEms} * em, inner.max};
+        const float width =
+            metrics.MeasureText(view.Say(_("Why no leader?")), {{}, em, FontKind::kSemiBold}).x;
+        const Rect two_rows{inner.max - Vec2{width + em / 2, (1 + kCornerLinkPitchEms) * em},
+                            inner.max};
         const bool has_second_link = !spec.custom_positions.empty() ||
                                      (style.shows_detail_links && !RunningLeader(view.cluster));
         spec.hyperlink_room = style.shows_detail_links ? two_rows : one_row;
