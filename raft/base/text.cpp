@@ -85,6 +85,23 @@ std::string_view TruncateUtf8(std::string_view text, std::size_t size) {
     return text.substr(0, size);
 }
 
+std::vector<std::size_t> SentenceEnds(std::string_view text) {
+    std::vector<std::size_t> ends;
+    for (std::size_t end = 1; end < text.size(); ++end) {
+        const std::string_view head = text.substr(0, end);
+        // An upper-case letter must follow, so that "e.g. this" is not split.
+        const bool is_latin_sentence_end =
+            std::string_view(".?!").find(head.back()) != std::string_view::npos &&
+            end + 1 < text.size() && text[end] == ' ' && text[end + 1] >= 'A' &&
+            text[end + 1] <= 'Z';
+        if (is_latin_sentence_end || head.ends_with("。") || head.ends_with("？") ||
+            head.ends_with("！"))
+            ends.push_back(end);
+    }
+    ends.push_back(text.size());
+    return ends;
+}
+
 std::optional<std::size_t> FindInvalidUtf8(std::string_view text) {
     const auto invalid = utf8::find_invalid(text.begin(), text.end());
     if (invalid == text.end()) return std::nullopt;

@@ -28,6 +28,8 @@ std::string_view TakeUpTo(std::string_view& text, char separator);
 [[nodiscard]] std::vector<std::string> SplitLines(std::string_view text);
 // Splits `text` at runs of whitespace. No word is empty.
 [[nodiscard]] std::vector<std::string_view> SplitWords(std::string_view text);
+// Returns the offset after each sentence of `text`, in order. The last is the end of the text.
+[[nodiscard]] std::vector<std::size_t> SentenceEnds(std::string_view text);
 // Concatenates `text_of(item)` for all `items`, with `separator` between them. Empty texts at the
 // start are skipped, so the result never starts with an added separator.
 template <class Items, class TextOf = std::identity>

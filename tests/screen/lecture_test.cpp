@@ -163,6 +163,7 @@ TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' la
         workspace.FinishWork();
         driver.DrawFrame();
     }
+    driver.DrawFrame();  // The text of a frame in which the font atlas has grown cannot be read.
     CHECK(FindFrameText("Notamember").value().y < FindFrameText("solid:").value().y - 14);
 }
 

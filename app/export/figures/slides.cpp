@@ -285,24 +285,6 @@ class SlideText {
     render::ImguiCanvas metrics_;
 };
 
-// Returns the offset after each sentence of `text`, in order. The last is the end of the text.
-std::vector<std::size_t> SentenceEnds(std::string_view text) {
-    std::vector<std::size_t> ends;
-    for (std::size_t end = 1; end < text.size(); ++end) {
-        const std::string_view head = text.substr(0, end);
-        // An upper-case letter must follow, so that "e.g. this" is not split.
-        const bool is_latin_sentence_end =
-            std::string_view(".?!").find(head.back()) != std::string_view::npos &&
-            end + 1 < text.size() && text[end] == ' ' && text[end + 1] >= 'A' &&
-            text[end + 1] <= 'Z';
-        if (is_latin_sentence_end || head.ends_with("。") || head.ends_with("？") ||
-            head.ends_with("！"))
-            ends.push_back(end);
-    }
-    ends.push_back(text.size());
-    return ends;
-}
-
 // Returns "(A) Yes  (B) No", or "" if the page offers no choices.
 std::string ChoicesText(const raft::course::Narration& page, raft::Language language) {
     if (page.state != raft::course::Narration::State::kQuestion) return "";
@@ -345,7 +327,7 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
         return caption;
     }
     std::string text;
-    for (const std::size_t end : SentenceEnds(step.text)) {
+    for (const std::size_t end : raft::SentenceEnds(step.text)) {
         if (page.is_open_question || step.summary != nullptr || !step.title.empty() ||
             text.empty() || CaptionLines(step.text.substr(0, end), slide_text) <= 2)
             text = step.text.substr(0, end);
@@ -375,10 +357,12 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
     const raft::course::Narration page = step.run->narration();
     std::string answer;
     if (page.state == State::kTask) {
+        raft::LocalizedText actions;
         for (const raft::sim::Command& command : page.solution) {
             if (KindOf(command) != raft::sim::CommandKind::kAction) continue;
-            answer += (answer.empty() ? "" : "; ") + raft::sim::Print(command);
+            actions = raft::sim::JoinSentences(actions, raft::explain::SentenceOf(command));
         }
+        answer = actions.In(language);
     } else if (page.state == State::kQuestion && !page.answer_chooses_rule && !page.asks_for_step) {
         // Without a slide title, the first request only closes the vote.
         session::LessonPlayer& lesson = step.run->lesson();

@@ -1,13 +1,12 @@
-// Collects the facts of a step, merges them, and chooses those that its caption mentions.
+// Collects the facts of a step, merges them, and chooses the main one and its reason.
 #include "raft/explain/captions/step_caption.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
+#include "raft/base/text.h"
 #include "raft/explain/events/translator.h"
 #include "raft/explain/facts/fact.h"
-#include "raft/sim/commands/client_commands.h"
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
@@ -21,18 +20,18 @@ using StepFacts = std::vector<Fact>;
 struct StepEvents {
     EventId after = 0;
     EventId last = 0;
-    bool is_cut = false;  // The step has earlier events too.
+
+    // One action, such as `tick`, can have any number of events. Of the earlier ones, only the
+    // milestones are examined.
+    [[nodiscard]] EventId first_examined() const {
+        return last - std::min(last - after, 2 * RoundTracker::kEventsMax) + 1;
+    }
 };
 
 StepEvents EventsOfStep(const Cluster& cluster, StepSize size) {
-    // One action, such as `tick`, can have any number of events.
-    constexpr EventId kExaminedMax = 2 * RoundTracker::kEventsMax;
     const RoundTracker& rounds = cluster.rounds();
-    StepEvents events{rounds.start(size).event, rounds.end().event};
-    if (!cluster.position().is_quiescent) events = {rounds.end().event, cluster.last_event()};
-    events.is_cut = events.last - events.after > kExaminedMax;
-    if (events.is_cut) events.after = events.last - kExaminedMax;
-    return events;
+    if (!cluster.position().is_quiescent) return {rounds.end().event, cluster.last_event()};
+    return {rounds.start(size).event, rounds.end().event};
 }
 
 // ---- Collecting ----
@@ -94,7 +93,7 @@ StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
     }
     AppendJudged append;
     std::set<EventId> inputs;  // The causes of what the servers did in this step.
-    for (EventId id = events.after + 1; id <= events.last; ++id) {
+    for (EventId id = events.first_examined(); id <= events.last; ++id) {
         const Event* const event = find_event(id);
         if (event == nullptr) continue;
         if (const auto* const judged = NodeEventAs<AppendJudged>(*event)) append = *judged;
@@ -150,12 +149,8 @@ void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& clus
         };
         tallies.emplace(std::ranges::count_if(voters, has_voted), voters.size() / 2 + 1);
     }
-    if (tallies.size() == 1) {
+    if (tallies.size() == 1)
         split.body = facts::VoteSplit{tallies.begin()->first, tallies.begin()->second};
-        std::erase_if(step, [&](const Fact& fact) {
-            return fact.Is<facts::VotesArrived>() && fact.term == split.term;
-        });
-    }
     step.push_back(std::move(split));
 }
 
@@ -215,7 +210,8 @@ bool MergeApply(Fact& fact, const Fact& later) {
         fact.servers != later.servers || fact.first_index != later.first_index ||
         fact.last_index != later.last_index)
         return false;
-    learned->is_applied = true;
+    // Applying a configuration or a no-op leaves the state machine as it is.
+    learned->is_applied = fact.entries.size() != 1 || fact.entries[0].content.command() != nullptr;
     return true;
 }
 
@@ -252,87 +248,25 @@ void MergeEach(StepFacts& step, bool (*merge)(Fact& fact, const Fact& later)) {
 
 // ---- Selecting ----
 
-// Whether `fact` says that `candidate` has won an election or a pre-vote.
-bool IsWinOf(NodeId candidate, const Fact& fact) {
-    const auto* const campaign = fact.As<facts::Campaigned>();
-    return fact.server() == candidate &&
-           (fact.Is<facts::Elected>() ||
-            (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
-}
-
-// Whether `fact` says that `server` has committed `index`.
-bool IsCommitOf(NodeId server, Index index, const Fact& fact) {
-    return fact.Is<facts::Committed, facts::CommitLearned>() && fact.server() == server &&
-           index <= fact.last_index;
-}
-
-bool IsReportImpliedBy(const Event& event, const Fact& other) {
-    if (const auto* const held_back = NodeEventAs<CommitHeldBack>(event))
-        return IsCommitOf(*event.server, held_back->index, other);
-    // The report of a vote that was not counted has a tally, which the win has made obsolete.
-    if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
-    // The event of sending a write adds only its receiver, which the action may already name.
-    const auto* const request = std::get_if<RequestEvent>(&event.body);
-    const auto* const action = other.As<facts::Requested>();
-    const auto* const write = action ? action->command.As<ClientCommand>() : nullptr;
-    return request != nullptr && write != nullptr && request->step == RequestStep::kAsked &&
-           !request->is_implicit_registration && write->to == event.server;
-}
-
-// Whether `other` makes `fact` redundant. Neither has been merged yet, so each is about one server.
-bool IsImpliedBy(const Fact& fact, const Fact& other) {
-    using namespace facts;
-    if (const auto* const message = fact.As<Messaged>()) {
-        if (other.Is<Messaged>()) {
-            // Tell the sending of a request, and the arrival or the loss of a reply.
-            return AreAboutSameMessages(fact, other) &&
-                   (IsReply(message->type)
-                        ? message->fate == MessageFate::kSent && other.event > fact.event
-                        : message->fate == MessageFate::kDelivered &&
-                              IsMessage(other, MessageFate::kSent));
-        }
-        if (message->fate == MessageFate::kDelivered) return other.cause == fact.event;
-        return message->fate == MessageFate::kSent && other.cause == fact.cause &&
-               (IsReply(message->type) ? !other.Is<Saved>() : other.Is<Campaigned>());
-    }
-    if (fact.Is<TermAdopted>()) {
-        return other.Is<Voted, LeaderLearned, SteppedDown>() && other.servers == fact.servers &&
-               other.term == fact.term;
-    }
-    if (fact.Is<VotesArrived>()) return IsWinOf(fact.peer, other);
-    // A commit later in the step has made these obsolete.
-    if (fact.Is<HeldBack>()) return IsCommitOf(fact.server(), fact.first_index, other);
-    if (fact.Is<Stuck>()) return IsCommitOf(fact.server(), fact.entries.front().id.index, other);
-    if (const auto* const report = fact.As<Reported>())
-        return IsReportImpliedBy(*report->event, other);
-    // The reply was not late: its higher term is what ended the candidacy.
-    if (fact.Is<VotesCameLate>()) return other.Is<TermAdopted>() && other.cause == fact.cause;
-    if (const auto* const acknowledged = fact.As<Acknowledged>()) {
-        // This acknowledges an earlier request, and would be mistaken for the reply to `other`.
-        if (other.Is<Replicated>())
-            return other.servers == fact.servers && other.last_index > acknowledged->match_index;
-        return other.Is<Committed>() && other.server() == fact.peer &&
-               other.last_index == acknowledged->match_index;
-    }
-    // Applying a configuration or a no-op leaves the state machine as it is.
-    if (fact.Is<Applied>()) {
-        return other.Is<Committed, CommitLearned>() && other.servers == fact.servers &&
-               fact.entries.size() == 1 && other.entries == fact.entries &&
-               fact.entries.front().content.command() == nullptr;
-    }
+// Whether `other` is told in place of `fact`. Neither has been merged, so each is about one server.
+bool GivesWayTo(const Fact& fact, const Fact& other) {
     // A manual action, such as delivering a message, is described by its effect alone.
-    const auto* const action = fact.As<Acted>();
-    return action != nullptr && !action->effect && &fact != &other &&
-           DescribeAction(action->command).as_milestone == AsMilestone::kOmitted;
+    if (const auto* const action = fact.As<facts::Acted>()) {
+        return !action->effect && &fact != &other &&
+               DescribeAction(action->command).as_milestone == AsMilestone::kOmitted;
+    }
+    if (!other.Is<facts::Messaged>() || !AreAboutSameMessages(fact, other)) return false;
+    // Tell the sending of a request, and the arrival or the loss of a reply.
+    return IsReply(fact.As<facts::Messaged>()->type)
+               ? IsMessage(fact, MessageFate::kSent) && other.event > fact.event
+               : IsMessage(fact, MessageFate::kDelivered) && IsMessage(other, MessageFate::kSent);
 }
 
-void RemoveImplied(StepFacts& step) {
+void RemoveRedundant(StepFacts& step) {
     StepFacts kept;
     for (const Fact& fact : step) {
-        if (!fact.Is<facts::Messaged, facts::TermAdopted, facts::VotesArrived, facts::Acknowledged,
-                     facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported,
-                     facts::HeldBack, facts::Stuck>() ||
-            std::ranges::none_of(step, [&](const auto& other) { return IsImpliedBy(fact, other); }))
+        if (!fact.Is<facts::Messaged, facts::Acted>() ||
+            std::ranges::none_of(step, [&](const Fact& other) { return GivesWayTo(fact, other); }))
             kept.push_back(fact);
     }
     step = std::move(kept);
@@ -340,7 +274,8 @@ void RemoveImplied(StepFacts& step) {
 
 // How much a fact says about its step, in ascending order.
 enum class Weight : std::uint8_t {
-    kTraffic,  // Heartbeats, replies and losses, which change nothing.
+    kTraffic,  // Heartbeats and replies, which change nothing.
+    kLostMessage,
     kAside,
     kSending,  // Entries were sent to a reachable server.
     kCount,
@@ -388,6 +323,7 @@ Weight WeightOf(const Fact& fact, const Simulation& sim) {
             return Reaches(sim, fact.peer, id) &&
                    !AreMessagesHeld(sim, fact.peer, id, Need::kAcknowledgement);
         };
+        if (message->fate == MessageFate::kLost) return Weight::kLostMessage;
         if (message->fate != MessageFate::kSent || std::ranges::none_of(fact.servers, is_reached))
             return Weight::kTraffic;
         if (message->type == MessageType::kInstallSnapshot) return Weight::kSendingSnapshot;
@@ -405,34 +341,31 @@ Weight WeightOf(const Fact& fact, const Simulation& sim) {
     if (fact.Is<Replicated, SnapshotInstalled>()) return Weight::kFollowerLog;
     if (fact.Is<AppendRejected, BackedOff>()) return Weight::kRejection;
     if (fact.Is<Voted>()) return Weight::kVote;
-    if (fact.Is<VoteDenied>()) return Weight::kDenial;
+    // The election restriction says more about an election than the votes that are granted.
+    if (const auto* const denial = fact.As<VoteDenied>())
+        return denial->verdict == VoteVerdict::kLogBehind ? Weight::kRejection : Weight::kDenial;
     if (fact.Is<LeaderLearned>()) return Weight::kLearnedLeader;
     if (fact.Is<CommitLearned>()) return Weight::kLearnedCommit;
-    if (fact.Is<Answered, Stuck, Waiting, CannotWin, Stalled, TermAdopted, Withdrew>())
+    if (fact.Is<Answered, HeldBack, Stuck, Waiting, CannotWin, Stalled, TermAdopted, Withdrew>())
         return Weight::kAnswer;
     return fact.Is<VotesCameLate>() ? Weight::kAside : Weight::kCount;
 }
 
-// Whether a caption that has no room for `fact` must say that it is incomplete.
-bool MustBeTold(const Fact& fact, const Simulation& sim) {
-    return WeightOf(fact, sim) > Weight::kSending && !fact.Is<facts::Acknowledged>();
-}
-
-// Whether the messages of `traffic` help to understand `main`. Others would mislead: the reply to
-// an earlier heartbeat looks like the acknowledgement of an entry.
-bool BelongsTo(const Fact& traffic, const Fact& main) {
-    if (IsMessage(traffic, MessageFate::kLost))
-        return main.Is<facts::Voted, facts::Replicated, facts::Stuck>() &&
-               !IsReply(traffic.As<facts::Messaged>()->type);
-    return IsMessage(traffic, MessageFate::kSent) &&
-           (main.Is<facts::Saved>() ||
-            (main.cause == traffic.cause && traffic.peer == main.server()));
+// Whether a caption tells `fact` even if it is not the main one.
+bool IsNeverOmitted(const Fact& fact) {
+    using namespace facts;
+    if (const auto* const report = fact.As<Reported>()) {
+        const auto* const change = NodeEventAs<LogChanged>(*report->event);
+        return change != nullptr && change->is_truncation();
+    }
+    return fact.Is<Violated, SteppedDown, Overwritten, Crashed>() || fact.is_stale_read() ||
+           AppendsNoopOnDemand(fact);
 }
 
 // ---- Wording ----
 
 // "It knew of 2 of the 3 copies that it needed to commit entry 1." Empty unless `leader` waits for
-// more copies of its own entry `index`.
+// more copies of its own entry `index`, outside joint consensus.
 LocalizedText DescribeMissingCopies(const Simulation& sim, NodeId leader, Index index) {
     const Node& node = sim.servers[leader].node();
     if (node.leading() == nullptr || index <= node.commit_index() ||
@@ -440,17 +373,12 @@ LocalizedText DescribeMissingCopies(const Simulation& sim, NodeId leader, Index 
         return {};
     const auto has_copy = [&](NodeId id) { return AcknowledgedIndex(sim, leader, id) >= index; };
     const Configuration& configuration = node.configuration();
-    if (MajorityAgrees(configuration, has_copy)) return {};
-    return FormatText(configuration.joint()
-                          ? _("It knew that entry {index} was on {old} of the old voters "
-                              "({old_needed} needed) and {count} of the new ({needed} needed).")
-                          : _("It knew of {count} of the {needed} copies that it needed to commit "
-                              "entry {index}."),
-                      {{"index", index},
-                       {"count", std::ranges::count_if(configuration.voters, has_copy)},
-                       {"needed", configuration.voters.size() / 2 + 1},
-                       {"old", std::ranges::count_if(configuration.outgoing_voters, has_copy)},
-                       {"old_needed", configuration.outgoing_voters.size() / 2 + 1}});
+    if (configuration.joint() || MajorityAgrees(configuration, has_copy)) return {};
+    return FormatText(
+        _("It knew of {count} of the {needed} copies that it needed to commit entry {index}."),
+        {{"index", index},
+         {"count", std::ranges::count_if(configuration.voters, has_copy)},
+         {"needed", configuration.voters.size() / 2 + 1}});
 }
 
 // Empty unless `server` has applied exactly its snapshot, and that has a few short values.
@@ -468,8 +396,8 @@ LocalizedText DescribeSnapshotState(const Server& server) {
                       {{"state", state}});
 }
 
-// Says what is special about the latest entry of `leader`; empty if nothing is.
-LocalizedText DescribeNewEntry(const Node& leader) {
+// Empty unless the latest entry of `leader` repeats an earlier one.
+LocalizedText DescribeRetriedEntry(const Node& leader) {
     // A retry follows its original closely.
     constexpr Index kSearchedMax = 100;
     const Log& log = leader.log();
@@ -483,48 +411,10 @@ LocalizedText DescribeNewEntry(const Node& leader) {
         if (command->serial == 0 || earlier == nullptr || earlier->client != command->client ||
             earlier->serial != command->serial)
             continue;
-        return FormatText(_("It is a retry of entry {index}, with the same serial number. A "
-                            "duplicate is detected only when it is applied."),
+        return FormatText(_("It is a retry of entry {index}, with the same serial number."),
                           {{"index", index}});
     }
-    std::vector<NodeId> awaited;
-    for (const Progress& progress : leader.leading()->progress) {
-        if (progress.unacked_last_index != 0 && progress.unacked_last_index < last)
-            awaited.push_back(progress.id);
-    }
-    if (awaited.empty()) return {};
-    std::ranges::sort(awaited);
-    return FormatText(_("It did not send entry {index} to {servers} yet: an earlier request was "
-                        "still unanswered."),
-                      {{"index", last}, {"servers", ListOfServers(awaited)}});
-}
-
-// Empty unless `node` uses an uncommitted configuration among the entries of `fact`.
-MsgId DescribeNewConfiguration(const Node& node, const Fact& fact) {
-    const Index index = node.configuration_index();
-    if (index < fact.first_index || index > fact.last_index || index <= node.commit_index())
-        return {};
-    return node.configuration().joint()
-               ? _("It applies at once, before it is committed: a decision now needs a majority of "
-                   "the old voters and of the new.")
-               : _("A configuration applies at once, before it is committed.");
-}
-
-// Returns the sentence that follows the replica count of a leader's commit; may be empty.
-MsgId DescribeCommitInState(const Fact& commit, const Simulation& sim) {
-    const Node& leader = sim.servers[commit.server()].node();
-    if (leader.log().TermAt(commit.first_index).value_or(commit.term) < commit.term)
-        return _("An entry of the leader's own term commits all earlier entries with it.");
-    if (!leader.configuration().learners.empty())
-        return _("Learners do not count toward a majority.");
-    const auto knows = [&](const Server& server) {
-        return server.node().commit_index() >= commit.last_index;
-    };
-    const bool knows_alone =
-        sim.servers.size() > 1 && std::ranges::count_if(sim.servers.all(), knows) == 1;
-    return knows_alone && !commit.commits_configuration()
-               ? _("No follower knew of this commit yet.")
-               : MsgId();
+    return {};
 }
 
 // Empty unless too few voters are up for a majority.
@@ -545,10 +435,9 @@ LocalizedText DescribeLostMajority(const Simulation& sim) {
     const std::vector<NodeId>& old_voters = configuration.outgoing_voters;
     return FormatText(
         configuration.joint()
-            ? _("That left {old} of {old_all} old voters and {count} of {all} new voters up. "
-                "Elections and commits need a majority of each.")
-            : _("That left {count} of {all} voters up. Elections and commits need a majority, "
-                "which is {needed}."),
+            ? _("That left {old} of {old_all} old voters and {count} of {all} new voters up, but "
+                "a decision needs a majority of each.")
+            : _("That left {count} of {all} voters up, but elections and commits need {needed}."),
         {{"count", std::ranges::count_if(configuration.voters, is_up)},
          {"all", configuration.voters.size()},
          {"old", std::ranges::count_if(old_voters, is_up)},
@@ -569,52 +458,56 @@ LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const
                 NodeEventAs<SnapshotTaken>(*action->effect))) {
         better = DescribeSnapshotState(sim.servers[main.server()]);
     } else if (main.Is<facts::Committed>()) {
-        better = JoinSentences(reason, DescribeCommitInState(main, sim));
+        if (node.log().TermAt(main.first_index).value_or(main.term) < main.term)
+            better = _("An entry of the leader's own term commits all earlier entries with it.");
     } else if (main.Is<facts::Appended>() && main.last_index == node.log().last_index()) {
-        better = DescribeNewEntry(node);
+        better = DescribeRetriedEntry(node);
     } else if (main.Is<facts::Replicated>()) {
-        better = DescribeNewConfiguration(node, main);
+        const Index index = node.configuration_index();
+        if (index >= main.first_index && index <= main.last_index && index > node.commit_index())
+            better = _("A configuration applies at once, before it is committed.");
     } else if (main.Is<facts::Crashed>()) {
         better = DescribeLostMajority(sim);
     }
     return better.empty() ? reason : better;
 }
 
-// Returns `StepCaption::details`: the reason and the explanation of `main`, and then `others` in
-// order of time. REQUIRES: `others` are in descending order of weight.
-LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, const Simulation& sim,
-                        bool is_cut) {
-    // Measured in English characters, so that every language mentions the same facts.
-    constexpr std::size_t kLengthMax = 200;
-    // Optional facts are added only up to this shorter length.
-    constexpr std::size_t kLengthWithAsidesMax = 160;
-    std::size_t length = main.explanation.english().size();
-    const auto fits = [&](const LocalizedText& text, std::size_t limit) {
-        const std::size_t longer = length + text.english().size();
-        if (longer <= limit) length = longer;
-        return longer <= limit;
-    };
-    std::multimap<EventId, LocalizedText> sentences;
-    const auto add_all = [&](bool are_required, std::size_t limit) {
-        for (const Fact& other : others) {
-            if (MustBeTold(other, sim) != are_required) continue;
-            LocalizedText sentence = DescribeFact(other).sentence;
-            // Listing only some of the leader's requests would suggest that it sent no others.
-            if (!fits(sentence, WeightOf(other, sim) == Weight::kSending ? kLengthMax : limit))
-                return false;
-            sentences.emplace(other.event, std::move(sentence));
-        }
-        return true;
-    };
-    // Required facts get room before the reason does, although the reason is shown first.
-    const bool is_complete = add_all(true, kLengthMax) && !is_cut;
-    LocalizedText text = main.explanation;
-    if (is_complete) {
-        if (fits(main.reason, kLengthMax)) text = JoinSentences(main.reason, text);
-        add_all(false, kLengthWithAsidesMax);
+// Returns `StepCaption::details`. `text` is that of the first fact of `step`.
+LocalizedText DetailsOf(const FactText& text, const StepFacts& step, const Simulation& sim) {
+    LocalizedText others;
+    for (const Fact& fact : std::span(step).subspan(1)) {
+        if (!IsNeverOmitted(fact)) continue;
+        const FactText other = DescribeFact(fact);
+        // The explanation of a crash names the entries that it has lost.
+        others = JoinSentences(
+            others, fact.Is<facts::Crashed>() ? other.WithExplanation() : other.sentence);
     }
-    for (const auto& [event, sentence] : sentences) text = JoinSentences(text, sentence);
-    return is_complete ? text : JoinSentences(text, _("More happened in this step."));
+    const Fact& main = step.front();
+    // The reason of an overwrite includes its explanation.
+    if (main.Is<facts::Overwritten>() && !text.reason.empty())
+        return JoinSentences(text.reason, others);
+    if (!text.explanation.empty() || !others.empty())
+        return JoinSentences(text.explanation, others);
+    const LocalizedText reason = ReasonInState(main, text.reason, sim);
+    // Counted in English, so that every language says the same.
+    const std::string whole = JoinSentences(text.sentence, reason).english();
+    return SplitWords(whole).size() <= StepCaption::kWordsMax ? reason : LocalizedText();
+}
+
+// Lets the sentence of `main` omit the names that its reason or a count can replace.
+void ShortenLists(Fact& main, const Cluster& cluster) {
+    if (auto* const election = main.As<facts::Elected>(); election && !main.has_changed_rules)
+        election->voters.clear();
+    // "Did not reach all followers" would be ambiguous.
+    if (!cluster.Has(main.peer) || !cluster.Knows(Knowledge::kInternals) ||
+        IsMessage(main, MessageFate::kLost))
+        return;
+    std::vector<NodeId> others = cluster.server(main.peer).node().configuration().Members();
+    std::erase(others, main.peer);
+    const auto is_follower = [&](NodeId id) {
+        return cluster.Has(id) && cluster.server(id).node().role() == Role::kFollower;
+    };
+    main.has_all_followers = main.servers == others && std::ranges::all_of(others, is_follower);
 }
 
 // Counts the heartbeat timers that sent a message. A leader that has just sent entries to every
@@ -622,7 +515,7 @@ LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, cons
 int CountHeartbeats(const StepEvents& events, const FindEvent& find_event) {
     int count = 0;
     EventId timer_event = 0;
-    for (EventId id = events.after + 1; id <= events.last; ++id) {
+    for (EventId id = events.first_examined(); id <= events.last; ++id) {
         const Event* const event = find_event(id);
         if (event == nullptr) continue;
         const auto* const fired = std::get_if<TimerFired>(&event->body);
@@ -650,23 +543,6 @@ LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& event
                  has_followers ? _("{server} skipped a heartbeat, which would only have repeated "
                                    "the request that it had just sent.")
                                : _("{server}'s heartbeat timer expired, and no message was due."));
-}
-
-// Says why an idle step that has lost a leader's message will not stay idle; may be empty.
-LocalizedText DescribeRunningTimers(const StepFacts& step, const Simulation& sim) {
-    for (const Fact& fact : step) {
-        if (!IsMessage(fact, MessageFate::kLost) ||
-            fact.As<facts::Messaged>()->type != MessageType::kAppendEntries)
-            continue;
-        const auto waits = [&](NodeId id) {
-            return IsRunning(sim, id) && !sim.servers[id].timer_held() &&
-                   sim.servers[id].node().election_timer_runs() &&
-                   sim.servers[id].node().leader() == fact.peer;
-        };
-        if (std::ranges::any_of(fact.servers, waits))
-            return _("Without heartbeats, a follower's election timer runs out.");
-    }
-    return {};
 }
 
 }  // namespace
@@ -708,7 +584,7 @@ std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size, const FindE
     const StepEvents events = EventsOfStep(cluster, size);
     StepFacts step = CollectFacts(events, find_event, milestones);
     for (Fact& fact : step) CompleteFromState(fact, cluster);
-    RemoveImplied(step);
+    RemoveRedundant(step);
     AddSplitVote(step, events, cluster, milestones);
     for (const auto merge : {MergeSequel, MergeApply, MergeServers, MergeRivalVotes, MergeLoss})
         MergeEach(step, merge);
@@ -738,28 +614,22 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
         caption.details = DescribeSilentTimer(sim, events, find_event);
         return caption;
     }
-    const Fact main = step.front();
+    Fact& main = step.front();
+    ShortenLists(main, cluster);
+    const FactText text = DescribeFact(main);
     caption.event = main.event;
     caption.pattern = main.body.index();
-    caption.is_idle = WeightOf(main, sim) == Weight::kTraffic;
+    caption.is_idle = WeightOf(main, sim) <= Weight::kLostMessage;
     if (caption.is_idle && size == StepSize::kRound && caption.heartbeat_count > 0) {
-        caption.details = JoinSentences(DetailsOf({}, step, sim, events.is_cut),
-                                        DescribeRunningTimers(step, sim));
+        caption.details = text.sentence;
         return caption;
     }
-    FactText text = DescribeFact(main);
-    if (caption.is_idle) {
-        text.reason = {};
-    } else {
-        text.reason = ReasonInState(main, text.reason, sim);
-        std::erase_if(step, [&](const Fact& fact) {
-            return WeightOf(fact, sim) == Weight::kTraffic && !BelongsTo(fact, main);
-        });
+    caption.sentence = text.sentence;
+    if (!caption.is_idle) {
+        caption.details = DetailsOf(text, step, sim);
+    } else if (sim.network.empty() && sim.clients.in_transit_count() == 0) {
+        caption.details = _("No message is in flight.");
     }
-    caption.details = DetailsOf(text, std::span(step).subspan(1), sim, events.is_cut);
-    if (caption.is_idle && sim.network.empty() && sim.clients.in_transit_count() == 0)
-        caption.details = JoinSentences(caption.details, _("No message is in flight."));
-    caption.sentence = std::move(text.sentence);
     return caption;
 }
 

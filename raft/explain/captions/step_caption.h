@@ -16,10 +16,14 @@ namespace raft::explain {
 struct Fact;
 
 struct StepCaption {
+    // A reason is left out if the caption would then have more English words than this.
+    static constexpr std::size_t kWordsMax = 30;
+
     // The main change, in one sentence. It is empty if the step has nothing to report, as before
     // the run or after an idle leader's heartbeat; `DescribeState` then takes its place.
     LocalizedText sentence{};
-    // The reason and the other changes, in about two lines. If it leaves out a change, it says so.
+    // One sentence of reason, if there is one. A step-down, a crash, a lost entry or a violation
+    // that is not the main change takes its place.
     LocalizedText details{};
     // An event of the input that made the main change, or 0 if there is none.
     EventId event = 0;

@@ -307,6 +307,7 @@ struct Fact {
     Index last_index = 0;
     std::vector<NamedEntry> entries{};
 
+    bool has_all_followers = false;  // `servers` are followers, and all members but `peer`.
     bool is_unsaved = false;         // A vote or an entry was not on disk at the end of a step.
     bool has_changed_rules = false;  // A bug is injected, or an imported trace hides the reasons.
 
@@ -354,7 +355,7 @@ bool MergeServers(Fact& fact, const Fact& later);
 struct FactText {
     LocalizedText sentence{};
     LocalizedText explanation{};  // What was unusual about it; may be empty.
-    LocalizedText reason{};  // Why Raft does that, for a reader who is learning it; may be empty.
+    LocalizedText reason{};       // Why Raft does that, in one sentence; may be empty.
 
     [[nodiscard]] LocalizedText WithExplanation() const;
 };

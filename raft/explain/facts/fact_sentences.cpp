@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "raft/base/text.h"
 #include "raft/explain/events/translator.h"
 #include "raft/explain/facts/fact.h"
 #include "raft/sim/commands/client_commands.h"
@@ -11,12 +12,11 @@ namespace raft::explain {
 
 namespace {
 
-// With more servers than this, a sentence uses a range or a count where it can.
+// With more servers than this, a sentence uses a count where it can.
 constexpr std::size_t kNamedServersMax = 5;
 
 LocalizedText ServersInSentence(const std::vector<NodeId>& servers) {
     if (servers.size() <= kNamedServersMax) return NamesOfServers(servers);
-    if (servers.size() <= 2 * kNamedServersMax) return ListOfServers(servers);
     return FormatText(_("{n} servers"), {{"n", servers.size()}});
 }
 
@@ -157,9 +157,7 @@ class FactWording {
         if (fact_.last_index != 0) lost.push_back(EntriesOfFact(fact_));
         FactText text{DescribeInAllLanguages(EventWith(crash.how))};
         if (lost.empty()) {
-            text.reason =
-                Rule(_("Its term, its vote and its log were on disk. It lost only what it kept in "
-                       "memory."));
+            text.reason = Rule(_("Its term, its vote and its log were safe on disk."));
         } else {
             text.explanation = Say(_("It lost {what}, which it had not saved to disk."),
                                    {{"what", JoinWithAnd(lost)}});
@@ -212,13 +210,10 @@ class FactWording {
                 : _("{servers} started an election for term {term}.");
         return {Say(text),
                 fact_.is_unsaved ? _("The new term and vote were not saved to disk yet.") : MsgId(),
-                JoinSentences(campaign.reason == RoleReason::kManualCampaign
-                                  ? _("Its timeout was triggered by hand.")
-                              : campaign.reason == RoleReason::kTransfer
-                                  ? _("The leader had told it to, with TimeoutNow.")
-                                  : MsgId(),
-                              Rule(_("A candidate raises its term, votes for itself and asks the "
-                                     "others for their votes.")))};
+                campaign.reason == RoleReason::kTransfer
+                    ? _("The leader had told it to, with TimeoutNow.")
+                    : Rule(_("A candidate raises its term, votes for itself and asks the others "
+                             "for their votes."))};
     }
     FactText operator()(const facts::Voted& vote) const {
         const auto say = [&](const MsgId& text) {
@@ -232,7 +227,7 @@ class FactWording {
         if (vote.is_pre_vote) {
             return {.sentence = say(_("{servers} granted {candidate} a pre-vote.")),
                     .reason = Rule(
-                        _("A pre-vote only says that a server would vote. It is not binding."))};
+                        _("A pre-vote only says that a server would vote, and is not binding."))};
         }
         return {.sentence = say(TextOfVote(vote)),
                 .reason =
@@ -247,7 +242,9 @@ class FactWording {
                           {{"why", Say(WhyDenied(denial))}})};
         const EntryId theirs = denial.candidate_last;
         const EntryId own = denial.own_last;
-        if (theirs.index > 0 && theirs.term < own.term) {
+        if (denial.verdict == VoteVerdict::kAlreadyVoted) {
+            text.reason = Rule(_("A server votes for at most one candidate in each term."));
+        } else if (theirs.index > 0 && theirs.term < own.term) {
             text.reason = Say(_("{candidate}'s last entry was from term {theirs}, and the voter's "
                                 "from term {own}."),
                               {{"theirs", theirs.term}, {"own", own.term}});
@@ -293,8 +290,7 @@ class FactWording {
                             {{"candidates", ListOfServers(fact_.servers)},
                              {"count", split.vote_count},
                              {"needed", split.votes_needed}}),
-            .reason =
-                Rule(_("No server votes twice in a term. The next timeout starts a new term."))};
+            .reason = Rule(_("The next timeout starts an election for a new term."))};
     }
     FactText operator()(const facts::CannotWin& failure) const {
         return {Say(_("{server} could not win an election: {cause}."),
@@ -492,11 +488,11 @@ class FactWording {
         if (removal.reason != LogReason::kConflict)
             return {Say(is_singular() ? _("{server} deleted {entries} from its log.")
                                       : _("{servers} deleted {entries} from their logs."))};
-        return {Say(is_singular() ? _("{leader} overwrote {entries} in {servers}'s log.")
-                                  : _("{leader} overwrote {entries} in the logs of {servers}.")),
-                DescribeLoss(removal),
-                Say(Rule(_("The leader had an entry of another term at index {index}.")),
-                    {{"index", fact_.first_index}})};
+        return {
+            Say(is_singular() ? _("{leader} overwrote {entries} in {servers}'s log.")
+                              : _("{leader} overwrote {entries} in the logs of {servers}.")),
+            DescribeLoss(removal),
+            Say(Rule(WhyOverwritten(removal)), {{"entry", EntryOfFact(fact_, fact_.first_index)}})};
     }
     FactText operator()(const facts::SnapshotInstalled& /*installation*/) const {
         return {.sentence = Say(fact_.is_unsaved
@@ -647,7 +643,7 @@ class FactWording {
     [[nodiscard]] LocalizedText Say(const MsgId& text, FormatArgs own_args = {}) const {
         std::vector<FormatArg> args(own_args);
         args.insert(args.end(), {{"server", PrintServer(fact_.server())},
-                                 {"servers", ServersInSentence(fact_.servers)},
+                                 {"servers", ServersOfFact(text)},
                                  {"leader", PrintServer(fact_.peer)},
                                  {"candidate", PrintServer(fact_.peer)},
                                  {"peer", PrintServer(fact_.peer)},
@@ -655,6 +651,14 @@ class FactWording {
                                  {"index", fact_.last_index},
                                  {"entries", EntriesOfFact(fact_)}});
         return {text, std::move(args)};
+    }
+    // Returns the value of {servers} in `text`.
+    [[nodiscard]] LocalizedText ServersOfFact(const MsgId& text) const {
+        if (fact_.servers.size() <= kNamedServersMax || !fact_.has_all_followers)
+            return ServersInSentence(fact_.servers);
+        const bool is_first = std::string_view(text.english()).starts_with("{servers}");
+        return FormatText(is_first ? _("All {n} followers") : _("all {n} followers"),
+                          {{"n", fact_.servers.size()}});
     }
     [[nodiscard]] MsgId Rule(const MsgId& text) const {
         return fact_.has_changed_rules ? MsgId() : text;
@@ -670,8 +674,9 @@ class FactWording {
     [[nodiscard]] FactText DescribeEvent(const Event& event) const {
         FactText text{DescribeInAllLanguages(event)};
         for (std::size_t i = 0; i < Languages().size() && !fact_.has_changed_rules; ++i) {
-            std::string rule = Describe(event, static_cast<Language>(i)).rule_text;
-            if (!rule.empty()) text.reason.Write(static_cast<Language>(i), std::move(rule));
+            const std::string rule = Describe(event, static_cast<Language>(i)).rule_text;
+            if (rule.empty()) break;
+            text.reason.Write(static_cast<Language>(i), rule.substr(0, SentenceEnds(rule).front()));
         }
         return text;
     }
@@ -683,14 +688,16 @@ class FactWording {
                 Say(_("{server} deferred a read until it had committed an entry of its term."))};
         if (read.reason != ReadReason::kRoundBegun && read.reason != ReadReason::kConfirmed)
             return DescribeEvent(event);
-        return {
-            .sentence = Say(
-                read.reason == ReadReason::kRoundBegun
-                    ? _("To serve a read, {server} began to check that it was still the leader.")
-                    : _("A majority confirmed {server} as leader, so the read could be served.")),
-            .reason = Say(Rule(_("A newer leader could have committed other writes. The read sees "
-                                 "the log up to at least index {index}, its readIndex.")),
-                          {{"index", read.read_index}})};
+        if (read.reason == ReadReason::kRoundBegun) {
+            return {.sentence = Say(_(
+                        "To serve a read, {server} began to check that it was still the leader.")),
+                    .reason = Rule(_("A newer leader could have committed other writes."))};
+        }
+        return {.sentence =
+                    Say(_("A majority confirmed {server} as leader, so the read could be served.")),
+                .reason = Say(Rule(_("The read sees the log up to at least index {index}, its "
+                                     "readIndex.")),
+                              {{"index", read.read_index}})};
     }
 
     // Returns nothing unless the shares are majorities. `old` is empty outside joint consensus.
@@ -698,8 +705,8 @@ class FactWording {
         if (2 * share.count <= share.all || (old.all != 0 && 2 * old.count <= old.all)) return {};
         return FormatText(
             old.all == 0 ? text
-                         : _("It had a majority of both the old voters ({old} of {old_all}) and "
-                             "the new ({count} of {all})."),
+                         : _("It had a majority of old ({old} of {old_all}) and of new voters "
+                             "({count} of {all})."),
             {{"count", share.count}, {"all", share.all}, {"old", old.count}, {"old_all", old.all}});
     }
 
@@ -767,9 +774,7 @@ class FactWording {
         if (configuration == nullptr)
             return _("The entry is not committed until a majority has stored it.");
         if (configuration->joint())
-            return _(
-                "In joint consensus, a decision needs a majority of the old voters and of the "
-                "new.");
+            return _("Decisions now need a majority of the old voters and of the new.");
         return configuration->learners.empty() ? MsgId()
                                                : _("A learner receives entries, but has no vote.");
     }
@@ -806,6 +811,14 @@ class FactWording {
         }
         return FormatText(_("It counted {servers}, which did not have all of {entry} on disk."),
                           {servers, {"entry", EntriesByIndex(commit.from + 1, commit.to)}});
+    }
+    [[nodiscard]] MsgId WhyOverwritten(const facts::Overwritten& removal) const {
+        if (removal.was_committed.value_or(true)) return {};
+        if (!removal.storing_majority.empty())
+            return _("A majority had stored {entry}, but no server had committed that entry.");
+        return fact_.first_index == fact_.last_index
+                   ? _("That entry conflicted with the leader's, and was not committed.")
+                   : _("Those entries conflicted with the leader's log, and were not committed.");
     }
     [[nodiscard]] LocalizedText DescribeLoss(const facts::Overwritten& removal) const {
         const FormatArg entry{"entry", EntryOfFact(fact_, fact_.first_index)};
@@ -861,8 +874,8 @@ class FactWording {
             return _("{request} was a duplicate, so {server} replied with the saved result.");
         if (reply.is_duplicate) {
             return _(
-                "{request} was in the log twice, but its session let {server} skip the duplicate "
-                "and reply with the saved result.");
+                "{request} was in the log twice, but its session let {server} skip the "
+                "duplicate.");
         }
         return reply.value && reply.is_increment
                    ? _("{client} heard from {server} that {entry} had succeeded, with the result "

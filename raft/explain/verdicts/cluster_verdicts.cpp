@@ -20,8 +20,8 @@ constexpr RuleCitation kAppends = {
       "with AppendEntries."), "§5.3", "§3.5"};
 
 constexpr RuleCitation kUnanswered = {
-    _("A client cannot tell a lost request from a lost reply, so it does not know whether its "
-      "command was executed. A retry is safe only in a session."), "§8", "§6.3"};
+    _("A client cannot tell a lost request from a lost reply. It therefore does not know "
+      "whether its command was executed. A retry is safe only in a session."), "§8", "§6.3"};
 
 constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
     {RequestStep::kAsked, "asked", kPlain, kNormal, {},

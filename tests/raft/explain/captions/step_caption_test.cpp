@@ -8,8 +8,10 @@
 #include <fstream>
 #include <set>
 
+#include "raft/explain/captions/state_caption.h"
 #include "tests/harness.h"
 #include "tests/raft/explain/captions/recorded_run.h"
+#include "tests/seeds.h"
 
 namespace raft::explain::step_caption_test {
 
@@ -87,6 +89,27 @@ std::string TranscriptOf(const std::string& script, std::uint64_t seed = 1) {
     RecordedRun run(Cluster({.spare_count = 1}, seed));
     run.DoAll(script);
     return TranscriptOf(run.Steps(StepSize::kRound));
+}
+
+std::set<std::filesystem::path> Demonstrations() {
+    const std::filesystem::directory_iterator folder("tests/paper/demos");
+    return {begin(folder), end(folder)};
+}
+
+// The expectations of a demonstration are skipped, because they hold only for its own seed.
+RecordedRun RunDemonstration(const std::filesystem::path& path, std::uint64_t seed) {
+    std::ifstream file(path);
+    std::string line;
+    while (std::getline(file, line) && line.starts_with('#')) {
+    }
+    Cluster cluster({}, seed);
+    DoAll(cluster, line);  // It replaces the cluster, and so is not a step.
+    RecordedRun run(cluster);
+    while (std::getline(file, line)) {
+        if (!line.starts_with("expect")) run.DoAll(line);
+    }
+    if (!run.cluster().rounds().has_ended()) run.StepRound();
+    return run;
 }
 
 const std::string kFollowers = "S2 S3 S4 S5";
@@ -198,21 +221,61 @@ TEST_CASE("rounds: adding a server") {
 }
 
 TEST_CASE("rounds: the ordinary demonstrations") {
-    const std::filesystem::directory_iterator folder("tests/paper/demos");
     std::string text;
-    for (const auto& path : std::set<std::filesystem::path>(begin(folder), end(folder))) {
-        std::ifstream file(path);
-        std::string line;
-        while (std::getline(file, line) && line.starts_with('#')) {
-        }
-        Cluster cluster;
-        DoAll(cluster, line);  // It replaces the cluster, and so is not a step.
-        RecordedRun run(cluster);
-        while (std::getline(file, line)) run.DoAll(line);
-        if (!run.cluster().rounds().has_ended()) run.StepRound();
+    for (const auto& path : Demonstrations()) {
+        const RecordedRun run = RunDemonstration(path, /*seed=*/1);
         text += "== " + path.stem().string() + "\n" + TranscriptOf(run.Steps(StepSize::kRound));
     }
     CheckGolden("text/rounds-demos.txt", text);
+}
+
+TEST_CASE("step caption: in the demonstrations, it has at most 30 words and two sentences") {
+    const auto check = [](const RecordedStep& step) {
+        const StepCaption& caption = step.caption;
+        const LocalizedText headline =
+            caption.sentence.empty() ? DescribeState(step.after()) : caption.sentence;
+        const std::string text = JoinSentences(headline, caption.details).english();
+        CHECK_MESSAGE(SplitWords(text).size() <= 30, text);
+        const bool adds_step_down = HasSubstring(caption.details.english(), "stepped down.");
+        for (const Language language : {Language::kEnglish, kChinese}) {
+            CHECK_MESSAGE(
+                SentenceEnds(caption.details.In(language)).size() <= (adds_step_down ? 2 : 1),
+                text);
+        }
+    };
+    for (const auto& path : Demonstrations()) {
+        for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(100), 10); ++seed) {
+            INFO(path.stem().string(), ", seed ", seed);
+            const RecordedRun run = RunDemonstration(path, seed);
+            for (const StepSize size : {StepSize::kRound, StepSize::kInput})
+                std::ranges::for_each(run.Steps(size), check);
+        }
+    }
+}
+
+TEST_CASE("step caption: many followers are counted, and not listed") {
+    const auto transcript_of = [](const std::string& script) {
+        RecordedRun run(Cluster({.voter_count = 9}, 1));
+        run.DoAll("set latency 7ms; " + script + "; run 100ms");
+        return TranscriptOf(run.Steps(StepSize::kRound));
+    };
+    const std::string all = transcript_of("timeout S6");
+    CHECK_MESSAGE(HasSubstring(all, "\nAll 8 followers voted for S6"), all);
+    CHECK_MESSAGE(HasSubstring(all, "S6 sent a heartbeat to all 8 followers."), all);
+    const std::string most = transcript_of("crash S2; timeout S6");
+    CHECK_MESSAGE(HasSubstring(most, "\n7 servers voted for S6"), most);
+    const std::string none = transcript_of("isolate S6; timeout S6");
+    CHECK_MESSAGE(HasSubstring(none, "8 servers did not receive RequestVote"), none);
+}
+
+TEST_CASE("step caption: a step-down is told even among more events than are examined") {
+    RecordedRun run =
+        RunAfter(kAtRest + "set checkquorum on; isolate S1; set clock manual; set tick 5ms");
+    const EventId start = run.cluster().last_event();
+    run.DoAll("tick S1 100000");
+    REQUIRE(run.cluster().last_event() - start > 3 * RoundTracker::kEventsMax);
+    CHECK(HasSubstring(run.Steps(StepSize::kRound).back().caption.sentence.english(),
+                       "stepped down"));
 }
 
 TEST_CASE("rounds: a split vote on one side of a partition is a headline") {
@@ -274,12 +337,24 @@ TEST_CASE("step caption: a no-op on demand is explained, even beside other facts
     }
 }
 
+TEST_CASE("step caption: of a round of heartbeats, the lost ones are told") {
+    RecordedRun run = RunAfter(kAtRest + "partition {S1 S2} {S3 S4 S5}");
+    run.StepRound();
+    CHECK(run.Steps(StepSize::kRound).back().caption.details.english() ==
+          "S3, S4 and S5 did not receive a heartbeat from S1 (link cut).");
+}
+
 TEST_CASE("step caption: a sending names every addressee, even across a cut link") {
     RecordedRun run = RunAfter(kAtRest + "partition {S1 S2} {S3 S4 S5}");
     run.StepRound();
-    const std::string text = TranscriptOf(run.Steps(StepSize::kRound));
+    const std::string text = TranscriptOf(run.Steps(StepSize::kInput));
     CHECK_MESSAGE(HasSubstring(text, "S1 sent a heartbeat to S2, S3, S4 and S5."), text);
-    CHECK_MESSAGE(HasSubstring(text, "S3, S4 and S5 did not receive a heartbeat"), text);
+}
+
+TEST_CASE("step caption: a vote that is denied for a short log comes before those granted") {
+    RecordedRun run = RunAfter("given S2 term 1 log [1]; timeout S1");
+    CHECK(StepTo<VoteDenied>(run).facts.front().servers == std::vector{kS2});
+    CHECK(run.cluster().server(kS3).node().voted_for() == kS1);
 }
 
 TEST_CASE("step caption: a vote is told as not yet saved, and a crash then loses it") {
@@ -310,7 +385,7 @@ TEST_CASE("step caption: a server whose disk is wiped is not said to have kept i
     run.DoAll("wipe S2");
     const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
     CHECK(HasSubstring(caption.sentence.english(), "wiped"));
-    CHECK_FALSE(HasSubstring(caption.details.english(), "lost only"));
+    CHECK_FALSE(HasSubstring(caption.details.english(), "safe on disk"));
 }
 
 TEST_CASE("step caption: a server's answer to a weak read is a step of either size") {
@@ -343,16 +418,6 @@ TEST_CASE("step caption: a win is not told with an earlier tally") {
     // S2's vote arrives twice before the vote that wins, and is not counted the second time.
     RecordedRun run = RunAfter("latency S1 S2 6500us; set duplicate 100%; timeout S1");
     CHECK_FALSE(HasSubstring(StepTo<Elected>(run).caption.details.english(), "still"));
-}
-
-TEST_CASE("step caption: the receiver of a write is named once") {
-    for (const char* const write : {"put x 1", "put x 1 to S1"}) {
-        RecordedRun run = RunAfter(kAtRest);
-        run.DoAll(write);
-        const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
-        CHECK(HasSubstring(caption.sentence.english(), "asked S1") !=
-              HasSubstring(caption.details.english(), "to S1"));
-    }
 }
 
 }  // namespace raft::explain::step_caption_test

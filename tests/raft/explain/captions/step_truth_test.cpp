@@ -1,5 +1,6 @@
-// On random runs, with extensions, slow disks, faults and changed rules, a step tells all that has
-// changed and nothing false. Both are found by comparing the states of the cluster.
+// On random runs, with extensions, slow disks, faults and changed rules, a step has a fact for all
+// that has changed, and its caption omits no step-down, lost entry or violation and says nothing
+// false. All of this is found by comparing the states of the cluster.
 #include <doctest/doctest.h>
 
 #include <map>
@@ -123,10 +124,25 @@ bool TellsRole(const Fact& fact, Role from, Role to) {
                                  : fact.Is<Withdrew>() || Reports<RoleChanged>(fact);
 }
 
+bool Tells(const RecordedStep& step, const Fact& fact) {
+    const FactText text = DescribeFact(fact);
+    // The explanation of a crash names the entries that it has lost.
+    return HasSubstring(JoinSentences(step.caption.sentence, step.caption.details).english(),
+                        (fact.Is<Crashed>() ? text.WithExplanation() : text.sentence).english());
+}
+
+void CheckViolationsAreTold(const RecordedStep& step) {
+    const auto& violations = step.after().violations();
+    const std::string text = JoinSentences(step.caption.sentence, step.caption.details).english();
+    for (std::size_t i = step.before().violations().size(); i < violations.size(); ++i)
+        CHECK_MESSAGE(HasSubstring(text, violations[i].detail.english()), "VIOLATION LEFT OUT");
+}
+
 void CheckChangesOf(const Server& before, const Server& after, const RecordedStep& step) {
     const Node& was = before.node();
     const Node& is = after.node();
-    const auto expect = [&](bool has_changed, const char* what, const auto& tells) {
+    const auto expect = [&](bool has_changed, const char* what, const auto& tells,
+                            bool is_never_omitted = false) {
         if (!has_changed) return;
         const auto fact = std::ranges::find_if(step.facts, [&](const Fact& one) {
             return Contains(SubjectsOf(one), is.id()) && tells(one);
@@ -134,22 +150,21 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
         INFO(PrintServer(is.id()), "'s ", std::string(what));
         CHECK_MESSAGE((fact != step.facts.end()), "NO FACT");
         if (fact == step.facts.end()) return;
-        const std::string text =
-            JoinSentences(step.caption.sentence, step.caption.details).english();
         CHECK_FALSE(step.caption.is_idle);
-        CHECK_MESSAGE((HasSubstring(text, DescribeFact(*fact).sentence.english()) ||
-                       HasSubstring(text, "More happened")),
-                      "SILENTLY LEFT OUT");
+        if (is_never_omitted) CHECK_MESSAGE(Tells(step, *fact), "LEFT OUT");
     };
-    expect(before.up() && !after.up(), "crash",
-           [](const Fact& fact) { return fact.Is<Crashed>(); });
+    expect(
+        before.up() && !after.up(), "crash", [](const Fact& fact) { return fact.Is<Crashed>(); },
+        /*is_never_omitted=*/true);
     expect(!before.up() && after.up(), "restart",
            [](const Fact& fact) { return fact.Is<Restarted>(); });
     // The state of a server that is down is that of its disk.
     if (!before.up() || !after.up()) return;
     const bool has_new_term = was.current_term() != is.current_term();
-    expect(was.role() != is.role(), "role",
-           [&](const Fact& fact) { return TellsRole(fact, was.role(), is.role()); });
+    expect(
+        was.role() != is.role(), "role",
+        [&](const Fact& fact) { return TellsRole(fact, was.role(), is.role()); },
+        /*is_never_omitted=*/was.role() == Role::kLeader && is.role() == Role::kFollower);
     expect(has_new_term, "term", [&](const Fact& fact) {
         return fact.term == is.current_term() &&
                fact.Is<Campaigned, Elected, Voted, SteppedDown, TermAdopted, LeaderLearned>();
@@ -173,9 +188,12 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
         expect(IsOnlyIn(is.log(), was.log(), index), "new entry", [&](const Fact& fact) {
             return fact.Is<Appended, Replicated>() && Covers(fact, index);
         });
-        expect(IsOnlyIn(was.log(), is.log(), index), "lost entry", [&](const Fact& fact) {
-            return (fact.Is<Overwritten>() && Covers(fact, index)) || Reports<LogChanged>(fact);
-        });
+        expect(
+            IsOnlyIn(was.log(), is.log(), index), "lost entry",
+            [&](const Fact& fact) {
+                return (fact.Is<Overwritten>() && Covers(fact, index)) || Reports<LogChanged>(fact);
+            },
+            /*is_never_omitted=*/true);
     }
 }
 
@@ -245,7 +263,8 @@ void CheckTally(const VoteCounted& tally, NodeId candidate, const RecordedStep& 
 }
 
 void CheckAtEnd(const Fact& fact, const RecordedStep& step) {
-    if (fact.Is<VotesArrived>() && !fact.has_changed_rules)
+    // A tally that wins is in no state, and gives way to the win.
+    if (fact.Is<VotesArrived>() && !fact.has_changed_rules && &fact == &step.facts.front())
         CheckTally(fact.As<VotesArrived>()->tally, fact.peer, step);
     for (const NodeId id : SubjectsOf(fact)) {
         CheckUnsaved(fact, id, step.after());
@@ -265,15 +284,10 @@ void CheckMissingCopies(const Node& leader, Index index,
         return index <= (id == leader.id() ? leader.saved_index()
                                            : leader.leading()->ProgressOf(id)->match_index);
     };
-    const auto check = [&](const std::vector<NodeId>& voters, const char* count,
-                           const char* needed) {
-        CHECK(std::stol(told.at(count)) == std::ranges::count_if(voters, has_copy));
-        CHECK(std::stoul(told.at(needed)) == voters.size() / 2 + 1);
-    };
-    const Configuration& configuration = leader.configuration();
-    REQUIRE(told.contains("old") == configuration.joint());
-    check(configuration.voters, "count", "needed");
-    if (configuration.joint()) check(configuration.outgoing_voters, "old", "old_needed");
+    const std::vector<NodeId>& voters = leader.configuration().voters;
+    CHECK_FALSE(leader.configuration().joint());
+    CHECK(std::stol(told.at("count")) == std::ranges::count_if(voters, has_copy));
+    CHECK(std::stoul(told.at("needed")) == voters.size() / 2 + 1);
     CHECK(leader.commit_index() < index);
 }
 
@@ -307,9 +321,7 @@ void CheckReason(const RecordedStep& step) {
         return why_not_test::MatchPattern("{before}" + pattern + "{after}", text, values);
     };
     const Fact& main = step.facts.front();
-    if (main.Is<Acknowledged>() && (says("knew of {count} of the {needed} copies") ||
-                                    says("was on {old} of the old voters ({old_needed} needed) and "
-                                         "{count} of the new ({needed} needed)"))) {
+    if (main.Is<Acknowledged>() && says("knew of {count} of the {needed} copies")) {
         CheckMissingCopies(step.after().server(main.peer).node(),
                            main.As<Acknowledged>()->match_index, values);
     } else if (main.Is<Appended>() && says("a retry of entry {index},")) {
@@ -323,21 +335,9 @@ void CheckReason(const RecordedStep& step) {
     } else if (says("That left {old} of {old_all} old voters and {count} of {all} new voters up") ||
                says("That left {count} of {all} voters up")) {
         CheckLostMajority(step.after(), values);
-    } else if (main.Is<Committed>() && says("No follower knew")) {
-        for (const Server& other : step.after().servers())
-            CHECK((other.id() == main.server() || other.node().commit_index() < main.last_index));
     } else if (main.Is<Appended, Replicated>() && says("applies at once")) {
         for (const NodeId id : main.servers)
             CHECK(step.after().server(id).node().configuration_index() >= main.first_index);
-    } else if (main.Is<Appended>() && says("did not send entry {index} to {servers} yet")) {
-        for (const InFlightMessage* const in_flight : step.after().network().InFlight()) {
-            const Message& message = in_flight->message;
-            const auto* const append = std::get_if<AppendEntries>(&message.body);
-            if (append != nullptr && message.term == main.term &&
-                HasSubstring(values["servers"], PrintServer(message.to)))
-                CHECK(append->prev_log.index + append->entries.size() <
-                      std::stoul(values["index"]));
-        }
     } else if (says("the result of these entries: {state}.")) {
         const StateMachine held =
             MachineFromSnapshot(step.after().server(main.server()).node().snapshot().get());
@@ -347,18 +347,17 @@ void CheckReason(const RecordedStep& step) {
     }
 }
 
-// A step that tells of a server's commit does not add that the server held those entries back.
+// A step that tells of a server's commit does not say that the server held those entries back.
 void CheckCommitIsNotDenied(const RecordedStep& step) {
     for (const Fact& commit : step.facts) {
         if (!commit.Is<Committed, CommitLearned>()) continue;
-        for (const Fact& fact : step.facts) {
-            Index index = 0;
-            if (fact.Is<HeldBack>()) index = fact.first_index;
-            if (fact.Is<Stuck>()) index = fact.entries.front().id.index;
-            if (fact.Is<Reported>() && Reports<CommitHeldBack>(fact))
-                index = NodeEventAs<CommitHeldBack>(*fact.As<Reported>()->event)->index;
-            CHECK_FALSE((Contains(commit.servers, fact.server()) && Covers(commit, index)));
-        }
+        const Fact& main = step.facts.front();
+        Index index = 0;
+        if (main.Is<HeldBack>()) index = main.first_index;
+        if (main.Is<Stuck>()) index = main.entries.front().id.index;
+        if (main.Is<Reported>() && Reports<CommitHeldBack>(main))
+            index = NodeEventAs<CommitHeldBack>(*main.As<Reported>()->event)->index;
+        CHECK_FALSE((Contains(commit.servers, main.server()) && Covers(commit, index)));
     }
 }
 
@@ -419,6 +418,7 @@ struct Auditor {
         for (const Fact& fact : step.facts) CheckFact(fact, step);
         if (!step.facts.empty()) CheckReason(step);
         CheckCommitIsNotDenied(step);
+        CheckViolationsAreTold(step);
         CheckText(step.caption.sentence);
         CheckText(step.caption.details);
     }
@@ -462,7 +462,7 @@ std::vector<bool> WhichAreClaimed(const std::variant<Kinds...>& /*body*/) {
 
 }  // namespace
 
-TEST_CASE("steps: in random runs, each change is told once, and each fact is true") {
+TEST_CASE("steps: in random runs, each change has a true fact, and no grave one is left out") {
     Auditor auditor;
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(400), 40); ++seed) {
         INFO("seed ", seed);
@@ -485,8 +485,7 @@ TEST_CASE("steps: in random runs, each change is told once, and each fact is tru
 
 TEST_CASE("steps: reasons that random runs seldom have are true") {
     CHECK(HasSubstring(AuditedCaptions("crash S5; crash S4; crash S3"), "2 of 5 voters up"));
-    CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"),
-                       "(3 needed) and 2 of the new (4 needed)"));
+    CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"), "and of new voters (4 of 6)"));
     CHECK(
         HasSubstring(AuditedCaptions("set client-sessions on; set client-retry on; register C1; "
                                      "run 50ms; cut S1 -> C1; put x 1; run 22ms; crash S1; run 2s"),
