@@ -13,7 +13,6 @@
 #include "app/os/system.h"
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/time_spec.h"
-#include "app/session/scripts/json.h"
 #include "app/session/storage/export_paths.h"
 #include "app/session/workspace/learning.h"
 #include "app/shell/file_intents.h"
@@ -28,34 +27,6 @@
 namespace app::shell {
 
 namespace {
-
-Json JsonOf(const Run& run, const raft::course::Target& target) {
-    const raft::sim::Cluster& cluster = run.cluster();
-    if (const auto* server = views::ServerAt(cluster, target))
-        return session::ServerJson(cluster, *server);
-    if (const auto* flight = views::FlightAt(cluster, target)) return session::FlightJson(*flight);
-    if (target.kind == raft::course::TargetKind::kEvent) {
-        const raft::sim::Event* event = run.document().recent_events().Find(target.id);
-        return event == nullptr ? Json() : session::EventJson(*event);
-    }
-    if (target.kind != raft::course::TargetKind::kEntry) return {};
-    const auto* server =
-        views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.id, 0});
-    if (server == nullptr) return {};
-    const raft::Log& log = server->node().log();
-    const bool in_log =
-        target.secondary_id >= log.first_index() && target.secondary_id <= log.last_index();
-    return in_log ? session::EntryJson(target.secondary_id, log.At(target.secondary_id)) : Json();
-}
-
-std::vector<views::JsonField> FieldsOf(const Json& json) {
-    std::vector<views::JsonField> fields;
-    for (const auto& [name, value] : json.items()) {
-        if (value.is_object()) continue;
-        fields.push_back({name, value.is_string() ? value.get<std::string>() : ToJsonLine(value)});
-    }
-    return fields;
-}
 
 // The list of recent work, which is read again each second for the changes of other windows.
 struct RecentItems {
@@ -132,8 +103,6 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
-        .json_fields_of =
-            [&run](const raft::course::Target& target) { return FieldsOf(JsonOf(run, target)); },
         .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
             if (!platform.preview_figure) return {};
             return platform.preview_figure(run, ui, request);

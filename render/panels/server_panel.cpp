@@ -8,9 +8,11 @@
 
 #include "raft/base/text.h"
 #include "raft/explain/events/describe.h"
+#include "raft/explain/facts/fact.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
 #include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/message_fields.h"
 
 namespace render::views {
 
@@ -452,55 +454,49 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
 
 // ---- Messages, events, entries and links ----
 
-// Returns the selected item's JSON fields after `last_in_title`; the earlier ones are in the title.
-std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_title) {
-    std::vector<JsonField> fields = view.app_state.json_fields_of(view.ui.selected_target);
-    const auto match = std::find_if(fields.begin(), fields.end(), [&](const JsonField& field) {
-        return field.name == last_in_title;
-    });
-    if (match != fields.end()) fields.erase(fields.begin(), match + 1);
-    return fields;
-}
-
 std::string ArrivalText(const View& view, std::optional<sim::Micros> due_at) {
     if (!due_at) return view.translator.Say(_("not scheduled"));
     return view.translator.Say(_("in {length}"),
                                {{"length", DurationText(*due_at - view.cluster.now())}});
 }
 
-void AddMessageFields(const View& view, const InFlightMessage& in_flight_message, Fields& fields) {
-    const Translator& translator = view.translator;
-    const std::string* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id);
-    if (raw_fields) fields.Add(_("fields", "of a message"), *raw_fields);
-    for (const JsonField& field : FieldsAfter(view, "to")) {
-        const auto* append = std::get_if<raft::AppendEntries>(&in_flight_message.message.body);
-        if (field.name == "sent_us") {
-            fields.Add(_("sent"), TimeText(in_flight_message.sent_at));
-        } else if (field.name == "due_us" && raw_fields) {
-            // Only a loss is certain: a message whose fate the trace omits is also still due.
-            if (in_flight_message.will_be_lost)
-                fields.Add(_("lost", "the time of a message's loss"),
-                           TimeText(in_flight_message.lost_at));
-        } else if (field.name == "due_us") {
-            fields.AddTime(_("arrives"), ArrivalText(view, in_flight_message.arrival_time()));
-        } else if (field.name == "entries" && append != nullptr && !raw_fields) {
-            const std::string entries = raft::Join(append->entries, "  ", sim::PrintEntry);
-            fields.Add(field.name,
-                       entries.empty() ? translator.Say(_("none (heartbeat)")) : entries);
-        } else if (view.cluster.Knows(Knowledge::kInternals) || field.name == "term") {
-            fields.Add(field.name, field.value);
+// `raw_fields`, if not null, is the fields as an imported trace prints them.
+void AddRpcFields(const View& view, const raft::Message& message, const std::string* raw_fields,
+                  Fields& fields) {
+    if (raw_fields != nullptr) fields.Add(_("fields", "of a message"), *raw_fields);
+    if (!view.cluster.Knows(Knowledge::kInternals)) return fields.Add("term", Digits(message.term));
+    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+    for (const std::string& field :
+         DescribeMessage(view, message, nullptr, sim::MessageFate::kSent).fields) {
+        std::string_view value = field;
+        const std::string name(raft::TakeUpTo(value, '='));
+        if (name != "entries" || append == nullptr) {
+            fields.Add(name, std::string(value));
+        } else if (append->entries.empty()) {
+            fields.Add(name, view.translator.Say(_("none (heartbeat)")));
+        } else {
+            // Unlike the caption, the tab has room for all entries.
+            fields.Add(name, raft::Join(append->entries, "  ", sim::PrintEntry));
         }
     }
 }
 
-void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
-    for (const JsonField& field : FieldsAfter(view, "id")) {
-        if (field.name == "at_us") {
-            fields.Add(_("time"), TimeText(event.at));
-        } else if (view.cluster.Knows(Knowledge::kInternals) || !event.hide_reasons) {
-            fields.Add(field.name, field.value);
-        }
+void AddMessageFields(const View& view, const InFlightMessage& in_flight_message, Fields& fields) {
+    const std::string* const raw_fields = view.cluster.RawFieldsOf(in_flight_message.id);
+    AddRpcFields(view, in_flight_message.message, raw_fields, fields);
+    fields.Add(_("sent"), TimeText(in_flight_message.sent_at));
+    if (raw_fields == nullptr) {
+        fields.AddTime(_("arrives"), ArrivalText(view, in_flight_message.arrival_time()));
+    } else if (in_flight_message.will_be_lost) {
+        // Only a loss is certain: a message whose fate the trace omits is also still due.
+        fields.Add(_("lost", "the time of a message's loss"), TimeText(in_flight_message.lost_at));
     }
+}
+
+void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
+    fields.Add(_("time"), TimeText(event.at));
+    if (const auto* const transit = std::get_if<sim::MessageEvent>(&event.body))
+        AddRpcFields(view, transit->message, transit->raw_fields.get(), fields);
 }
 
 // Says why `server` did not execute the command at `index`; empty unless it has skipped it.
@@ -516,10 +512,19 @@ void AddEntryFields(const View& view, const Server& server, Fields& fields) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
     const raft::Index index = view.ui.selected_target.secondary_id;
-    for (const JsonField& field : FieldsAfter(view, "index")) fields.Add(field.name, field.value);
+    const raft::Entry& entry = node.log().At(index);
+    fields.Add("term", Digits(entry.term));
+    if (!entry.is_bare()) {
+        const explain::NamedEntry named{{entry.term, index}, entry};
+        fields.Add(_("content", "of an entry"), translator.Say(named.Name()));
+    }
+    if (const auto* const command = entry.command(); command != nullptr && command->serial != 0) {
+        fields.Add(_("client", "of an entry"), raft::PrintClient(command->client));
+        fields.Add(_("serial number"), Digits(command->serial));
+    }
     std::vector<NodeId> holders;
     for (const Server& other : view.cluster.servers()) {
-        const bool has_entry = other.node().log().TermAt(index) == node.log().At(index).term;
+        const bool has_entry = other.node().log().TermAt(index) == entry.term;
         if (has_entry) holders.push_back(other.id());
     }
     fields.Add(_("stored on"), translator.Servers(holders));
@@ -707,7 +712,7 @@ std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& in_
     const std::string time_left_text = due ? DurationText(*due - view.cluster.now()) : "";
     lines.push_back(in_flight_message.held ? translator.Say(_("held until you release it"))
                     : !due
-                        ? translator.Say(_("waiting for a deliver command"))
+                        ? translator.Say(_("waiting to be delivered by hand"))
                         : translator.Say(_("arrives in {length}"), {{"length", time_left_text}}));
     return lines;
 }

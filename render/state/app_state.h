@@ -59,12 +59,6 @@ struct FigureSettings;  // See annotations.h.
 struct SlideContent;    // See course/slide.h.
 struct SlidePicture;
 
-// One field of a JSON object. A string value has no quotes.
-struct JsonField {
-    std::string name{};
-    std::string value{};
-};
-
 // Describes a job that the user waits for. An empty `description` means replaying an autosave.
 struct JobStatus {
     raft::LocalizedText description{};
@@ -126,11 +120,6 @@ struct AppState {
     std::function<void()> choose_file{};
     // Opens the documentation in the browser; empty if its address is unknown.
     std::function<void()> open_documentation{};
-    // Returns the non-nested fields of a server, message, event or entry in the external JSON
-    // format.
-    std::function<std::vector<JsonField>(const Target&)> json_fields_of = [](const Target&) {
-        return std::vector<JsonField>();
-    };
     // Returns the default path for saving this run with this file extension. Unless `folder` is
     // empty, that is an unused path in it.
     std::function<std::string(const std::string& extension, const std::string& folder)>

@@ -61,6 +61,24 @@ TEST_CASE("inspector: links, entries, events and messages have their titles") {
     CHECK(screen.ShowsText("to see its state."));
 }
 
+TEST_CASE("inspector: a message has the fields of Figure 2, and none of an unused extension") {
+    HeadlessScreen screen;
+    Look(screen, kCustom, {});
+    screen.Play("heartbeat S1\n");
+    const auto in_flight = screen.history.cluster().network().InFlight();
+    const auto append = std::ranges::find_if(in_flight, [](const auto* flight) {
+        return TypeOf(flight->message) == raft::MessageType::kAppendEntries;
+    });
+    REQUIRE(append != in_flight.end());
+    screen.ui.selected_target = {raft::course::TargetKind::kMessage, (*append)->id, 0};
+    screen.ui.caption_open = false;
+    screen.Frame();
+    for (const char* name : {"prevLogIndex", "prevLogTerm", "entries", "leaderCommit", "arrives"})
+        CHECK_MESSAGE(screen.ShowsText(name), std::string(name));
+    for (const char* name : {"prev_", "round", "lease"})
+        CHECK_FALSE_MESSAGE(screen.ShowsText(name), std::string(name));
+}
+
 TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\nset latency 10ms\n", {raft::course::TargetKind::kServer, 0, 0});
