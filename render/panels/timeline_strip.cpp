@@ -101,14 +101,25 @@ const StripSpans& CachedStripSpans(const View& view) {
     return spans;
 }
 
-// The script lines of the common actions, for translation.
-constexpr MsgId kActionLabels[] = {_("crash {what}"),     _("restart {what}"), _("timeout {what}"),
-                                   _("pause {what}"),     _("resume {what}"),  _("isolate {what}"),
-                                   _("partition {what}"), _("cut {what}"),     _("heal {what}"),
-                                   _("snapshot {what}"),  _("add {what}"),     _("remove {what}"),
-                                   _("drop {what}"),      _("transfer {what}")};
+// The labels of the common actions, by keyword. {what} is the server that follows the keyword.
+constexpr std::pair<std::string_view, MsgId> kActionLabels[] = {
+    {"crash", _("crash {what}")},
+    {"restart", _("restart {what}")},
+    {"timeout", _("timeout {what}")},
+    {"pause", _("pause {what}")},
+    {"resume", _("resume {what}")},
+    {"isolate", _("isolate {what}")},
+    {"snapshot", _("snapshot {what}")},
+    {"add", _("add {what}")},
+    {"remove", _("remove {what}")},
+    {"transfer", _("transfer to {what}")},
+    {"partition", _("partition", "in the timeline")},
+    {"cut", _("cut a link")},
+    {"heal", _("heal", "in the timeline")},
+    {"drop", _("message loss", "in the timeline")},
+};
 
-// Returns the name of a client's request, or else the script line of `command`.
+// Returns a few words for a common action. The others have only the sentence of their tooltip.
 std::string BriefText(const View& view, const raft::sim::Command& command) {
     namespace sim = raft::sim;
     if (const auto* write = command.As<sim::ClientCommand>())
@@ -117,15 +128,14 @@ std::string BriefText(const View& view, const raft::sim::Command& command) {
     if (const auto* read = command.As<sim::GetValue>())
         return view.translator.Say(
             sim::NameOfRequest(/*is_read=*/true, sim::QuoteKeyOrValue(read->key)));
-    std::string line = view.translator.Relabel(sim::Print(command));
+    const std::string line = sim::Print(command);
     std::string_view rest = line;
-    const std::string pattern = std::string(raft::TakeUpTo(rest, ' ')) + " {what}";
-    for (const MsgId& label : kActionLabels) {
-        if (pattern == label.english())
-            return std::string(
-                raft::Trim(view.translator.Say(label, {{"what", std::string(rest)}})));
+    const std::string_view keyword = raft::TakeUpTo(rest, ' ');
+    const std::string server = view.translator.Relabel(std::string(raft::TakeUpTo(rest, ' ')));
+    for (const auto& [known_keyword, label] : kActionLabels) {
+        if (keyword == known_keyword) return view.translator.Say(label, {{"what", server}});
     }
-    return line;
+    return {};
 }
 
 // Returns the label of the last of `actions`. A line drawn across several links cuts them at one
@@ -435,12 +445,10 @@ class TimelineStrip {
         // Without a label of its own, the tick stays short, clear of its neighbor's label.
         canvas_.Line({x, track_.min.y - 3 * theme_.scale}, {x, track_.min.y}, tick);
         if (x > label_right_limit) return label_right_limit;
-        std::string text = LabelOfLastAction(view_, actions);
-        while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
-               text.rfind(' ') != text.npos) {
-            text.replace(text.rfind(' '), text.npos, "…");
-        }
-        if (!branch.empty()) text = branch + ": " + text;
+        std::string text =
+            Ellipsize(canvas_, LabelOfLastAction(view_, actions), style, 130 * theme_.scale);
+        if (!branch.empty()) text = text.empty() ? branch : branch + ": " + text;
+        if (text.empty()) return label_right_limit;
         const float width = canvas_.MeasureText(text, style).x;
         const float left =
             std::max(std::min(x - theme_.spacing.tight, label_right_limit - width), area_.min.x);

@@ -165,7 +165,7 @@ void JobQueue::Do(const Command& command, const OnError& on_error) {
     }
     lesson_.lesson_runner().BeforeAct(lesson_.lesson_context());
     // If tasks are pending, this command is part of larger work that has its own label.
-    if (tasks_.empty()) status_.description = raft::LocalizedText(raft::sim::Print(command));
+    if (tasks_.empty()) status_.description = _("Running the simulation");
     start_time_ = history_.now();
     status_.target_time = 0;
     if (const auto* run = command.As<raft::sim::RunFor>()) {

@@ -3,14 +3,12 @@
 #include "raft/course/lessons/what_if_title.h"
 
 #include <algorithm>
-#include <string>
 #include <vector>
 
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
-#include "raft/sim/script/script.h"
 #include "raft/sim/types/print.h"
 
 namespace raft::course {
@@ -56,18 +54,12 @@ static LocalizedText WhatIfClause(const sim::Command& action) {
 
 LocalizedText WhatIfTitle(std::span<const sim::Command> actions) {
     constexpr std::size_t kNamedMax = 2;
-    if (actions.empty()) return _("What if…?");
     const bool has_more = actions.size() > kNamedMax;
     std::vector<LocalizedText> clauses;
-    std::string lines;
-    for (const sim::Command& action : actions.first(std::min(actions.size(), kNamedMax))) {
+    for (const sim::Command& action : actions.first(std::min(actions.size(), kNamedMax)))
         clauses.push_back(WhatIfClause(action));
-        lines += (lines.empty() ? "" : ", ") + sim::Print(action);
-    }
-    if (std::ranges::any_of(clauses, &LocalizedText::empty)) {
-        return FormatText(_("What if: {commands}"),
-                          {{"commands", LocalizedText(has_more ? lines + ", …" : lines)}});
-    }
+    if (clauses.empty() || std::ranges::any_of(clauses, &LocalizedText::empty))
+        return _("What if…?");
     return FormatText(has_more             ? _("What if {first}, {second}, …?")
                       : clauses.size() > 1 ? _("What if {first} and {second}?")
                                            : _("What if {first}?"),

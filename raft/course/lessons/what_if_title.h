@@ -9,7 +9,7 @@
 namespace raft::course {
 
 // Returns "What if S1 crashes and S2 times out?", naming at most two of `actions`. If one of
-// those has no wording, both are quoted as script lines.
+// those has no wording, it names none.
 [[nodiscard]] LocalizedText WhatIfTitle(std::span<const sim::Command> actions);
 
 }  // namespace raft::course

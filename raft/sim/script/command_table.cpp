@@ -171,6 +171,9 @@ const CommandSpec* FindCommand(std::string_view word) {
 }
 
 std::optional<std::string> NearestCommand(std::string_view word) {
+    // The buttons and the captions use these words.
+    if (EqualsIgnoreCase(word, "write")) return "put";
+    if (EqualsIgnoreCase(word, "read")) return "get";
     std::vector<const char*> words;
     for (const CommandSpec& spec : CommandSpecs()) words.push_back(spec.keyword);
     return ClosestMatch(words, word);

@@ -1131,7 +1131,6 @@ class InternalsServer {
         if (hovered) {
             std::vector<std::string> lines{button.label};
             if (!button.tooltip.empty()) lines.push_back(button.tooltip);
-            lines.push_back(raft::sim::Print(button.command));
             DrawTooltip(view_, lines);
         }
         if (clicked && button.enabled) view_.Do(button.command);

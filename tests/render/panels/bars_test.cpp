@@ -90,6 +90,20 @@ TEST_CASE("bars: the timeline shows that an action in the past has started a bra
     CHECK(seek() == before);  // The scale has not changed.
 }
 
+TEST_CASE("timeline: the label of an action has no script syntax") {
+    for (const auto& [line, label] :
+         {std::pair("remove S2 when-ready", "remove S2"), std::pair("fsync S5 50ms", ""),
+          std::pair("partition {S1} {S2 S3 S4 S5}", "partition")}) {
+        HeadlessScreen screen;
+        screen.Play(std::string("timeout S1\nrun 500ms\n") + line + "\nrun 100ms\n");
+        screen.Frame();
+        INFO(std::string(line));
+        CHECK(screen.ShowsText(label));
+        for (const char* syntax : {"when-ready", "fsync", "partition {"})
+            CHECK_FALSE(screen.ShowsText(syntax));
+    }
+}
+
 TEST_CASE("bars: an injected bug is named on a phone and in present mode") {
     for (const bool presenting : {false, true}) {
         HeadlessScreen screen(presenting ? Vec2{1280, 720} : Vec2{390, 844});

@@ -315,6 +315,13 @@ TEST_CASE("side run: it can begin between two pages, and after a task") {
     CHECK(PageOf(workspace) == solved_page);
 }
 
+TEST_CASE("side run: its title quotes no script line") {
+    Workspace workspace =
+        Narrated(ScriptOf(std::string(kCluster) + "slide \"Leader\"\nsay \"S1 leads.\"\n"));
+    Type(workspace, "fsync S1 50ms");
+    CHECK(workspace.run().narration().slide.title.english() == "What if…?");
+}
+
 TEST_CASE("side run: on a slide, forward and back step through it and then return") {
     Workspace workspace = Narrated(ScriptOf(std::string(kCluster) +
                                             "slide \"Leader\"\nsay \"S1 leads.\"\nslide \"Rules\"\n"

@@ -26,6 +26,8 @@ constexpr Row kWords[] = {
     {"cras S3", 1, "unknown command \"cras\"; did you mean \"crash\"?"},
     {"  cras S3", 3, "unknown command \"cras\"; did you mean \"crash\"?"},
     {"paritition {S1} {S2}", 1, "unknown command \"paritition\"; did you mean \"partition\"?"},
+    {"write x=1", 1, "unknown command \"write\"; did you mean \"put\"?"},
+    {"read x", 1, "unknown command \"read\"; did you mean \"get\"?"},
     {"frobnicate", 1, "unknown command \"frobnicate\"; \"help\" lists the commands"},
     {"{S1}", 1, "expected a command, found \"{\""},
     {"#17", 1, "expected a command, found \"#17\""},
