@@ -134,7 +134,6 @@ std::vector<int> DigitsOfChoices(const Question& question) {
 void DescribeChoices(Form& form, const MockExam& exam) {
     UiState& ui = form.view.ui;
     const Question& question = exam.questions[exam.page_index];
-    const std::vector<int> digits = DigitsOfChoices(question);
     const bool are_long = std::ranges::any_of(question.choices, [&](const auto& choice) {
         return choice.text.In(ui.language).size() > 24;
     });
@@ -149,10 +148,6 @@ void DescribeChoices(Form& form, const MockExam& exam) {
         if (exam.is_submitted && (is_selected || choice.is_correct)) {
             look.tag = choice.is_correct ? "✓" : "×";
             look.ink = choice.is_correct ? Ink::kGood : Ink::kBad;
-        } else if (!exam.is_submitted && digits[i] != kNoDigit && ui.uses_single_key_shortcuts &&
-                   !ui.is_touch_input) {
-            // A bare digit could be part of the answer, and one in brackets a log.
-            look.tag = raft::FormatText(_("key {digit}"), {{"digit", digits[i]}});
         }
         if (form.Choice(
                 question.allows_multiple_selection ? ChoiceKind::kManyOf : ChoiceKind::kOneOf,
@@ -160,6 +155,13 @@ void DescribeChoices(Form& form, const MockExam& exam) {
             ToggleChoice(ui, i);
     }
     form.EndGroup();
+    if (exam.is_submitted || !ui.uses_single_key_shortcuts || ui.is_touch_input) return;
+    // Beside a choice, its digit would look like a part of the answer.
+    std::vector<int> digits = DigitsOfChoices(question);
+    std::erase(digits, kNoDigit);
+    const std::string keys = raft::Join(digits, ", ", [](int key) { return std::to_string(key); });
+    form.Paragraph(raft::FormatText(_("Keys for these choices: {keys}"), {{"keys", keys}}),
+                   {.ink = Ink::kMuted});
 }
 
 // Says how the given answer differs from the right one, so that the student knows which part of the
