@@ -540,7 +540,7 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
 
 // Returns the visible range: the user's choice, or else the recent past with a small margin ahead.
 ClientsFrame FrameOf(const View& view) {
-    constexpr double kLookaheadFraction = 0.06;
+    constexpr double kLookaheadFraction = 0.2;  // Leaves room for the label of the latest request.
     ClientsState& state = view.ViewState<ClientsState>();
     if (const std::optional<TimeRange>& range = view.style.time_range) {
         const auto& requests = view.cluster.requests();

@@ -31,6 +31,12 @@ TEST_CASE("clients: a command and a read, and the client's session") {
     CHECK(screen.ShowsText("read x"));
 }
 
+TEST_CASE("clients: the latest write has its label at once") {
+    HeadlessScreen screen;
+    Show(screen, std::string(kLed) + "run 900ms\nput x 1\nrun 30ms\n");
+    CHECK(screen.ShowsTextOnStage("write x=1"));
+}
+
 TEST_CASE("clients: a lease runs down between the inputs of its holder") {
     HeadlessScreen screen;
     Show(screen,
