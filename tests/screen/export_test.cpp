@@ -179,6 +179,8 @@ TEST_CASE_FIXTURE(ExportFixture,
     workspace.NarrateLaterScripts();
     workspace.Apply(views::OpenScenario{folder.PathOf("raftarium-split-1.raft")});
     Settle();
+    workspace.Apply(views::GoToTime{0});
+    Settle();
     REQUIRE(workspace.run().history().now() == 0);
     Open();
     Click("Savescript");

@@ -65,21 +65,13 @@ void Run::Begin(LoadedScript script, bool same_id) {
     jobs_.Append([this] { return document_.FinishScriptSlice(); });
     jobs_.AppendAction([this] {
         if (document_.script_problem()) return;
-        document_.StopAt({history().branch(), history().StartOf(history().branch())});
         const std::vector<raft::sim::Branch>& branches = history().branches();
         const auto count = std::ranges::count(branches, false, &raft::sim::Branch::is_pruned);
-        const raft::sim::Branch& shown = branches[history().branch()];
-        // The empty logs must not look as if the file had lost the run.
-        raft::LocalizedText text;
-        if (shown.end_position.at > history().now()) text = _("This is the start of a saved run.");
-        if (count > 1) {
-            text = raft::sim::JoinSentences(
-                text,
-                raft::FormatText(
-                    _("This run has {n} branches. Step and Play follow the branch \"{name}\"."),
-                    {{"n", static_cast<std::size_t>(count)}, {"name", shown.name}}));
-        }
-        if (!text.empty()) document_.SetNotice({text});
+        if (count == 1) return;
+        document_.SetNotice({raft::FormatText(
+            _("This run has {n} branches. Step and Play follow the branch \"{name}\"."),
+            {{"n", static_cast<std::size_t>(count)},
+             {"name", branches[history().branch()].name}})});
     });
 }
 

@@ -8,7 +8,7 @@
 //     # names: class             (only if the servers are named after pupils of a class)
 //     # view: members            (the view that the dock shows)
 //     # source: https://...      (the public report that it reproduces; listed by symptom)
-//     # open: complete           (a saved run: the window runs it to its end, and rewinds it)
+//     # open: complete           (a saved run: the window runs it to its end, and pauses)
 //     # example: yes             (slides that are not listed as a lecture of the user's)
 //     # lesson: 1                (lessons only: the number in the course)
 //     # exercise: yes            (only in a generated exercise)

@@ -246,11 +246,12 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
     workspace.Narrate();
     workspace.Open(session::OpenScript(folder.At("run.raft")));
     workspace.FinishWork();
-    CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
+    CHECK(workspace.run().history().now() == staged.run().history().now());
+    CHECK_FALSE(workspace.run().playing());
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
-    CHECK(workspace.run().document().notice().text.english().starts_with(
-        "This is the start of a saved run. This run has 2 branches"));
+    CHECK(
+        workspace.run().document().notice().text.english().starts_with("This run has 2 branches"));
     std::string text;
     for (const session::SummaryStop& stop :
          session::SummaryStopsOf(staged.run().history(), 0, staged.run().cluster().last_event()))
@@ -266,6 +267,7 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
           "S3 overwrote x=1 on S1; that entry was never committed.\n"
           "S3 committed x=2, known to be stored on S3, S4 and S5. Copies on 3 of 5 voters are a "
           "majority.\n");
+    workspace.Apply(views::GoToTime{0});
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
         stops.push_back(workspace.run().history().position());
