@@ -150,6 +150,7 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     app_state.step_size = step.size;
     app_state.step = step.caption;
     app_state.is_animating_step = step.is_past;
+    app_state.is_between_captions = step.is_past && run.playing() && document.is_paced();
     // A page keeps its mark until the user steps. At a fixed speed, the caption lags behind.
     const bool follows_step = is_narrated ? document.has_stepped_here() || document.is_stepping()
                                           : !run.playing() || document.is_paced();

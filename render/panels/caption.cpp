@@ -304,6 +304,12 @@ float DetailLineFontSize(const View& view) {
     return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
 }
 
+// In Play, a step's text disappears when the next round begins, as a subtitle does. No message then
+// arrives under the caption of an earlier round.
+bool IsCaptionBlank(const View& view) {
+    return view.app_state.is_between_captions && !OverridingText(view);
+}
+
 // A step's text turns gray while the next step is being animated.
 Color StepTextColor(const View& view) {
     const bool is_past = view.app_state.is_animating_step && view.app_state.step != nullptr;
@@ -313,7 +319,7 @@ Color StepTextColor(const View& view) {
 // Draws the detail line into the current window, at a font size of at most `size`.
 void DrawDetails(const View& view, const Rect& box, float size) {
     const Theme& theme = view.theme;
-    const std::string details = DetailText(view);
+    const std::string details = IsCaptionBlank(view) ? "" : DetailText(view);
     const MessageDescription message = DescribeFocusedMessage(view);
     const std::string fields = raft::Join(message.fields, "   ");
     std::array<CaptionParagraph, 2> paragraphs{
@@ -331,6 +337,7 @@ void DrawDetails(const View& view, const Rect& box, float size) {
 }
 
 CaptionParagraph SentenceParagraph(const View& view) {
+    if (IsCaptionBlank(view)) return {};
     return {CaptionText(view), CaptionIsError(view) ? view.theme.alarm : StepTextColor(view),
             FontKind::kSemiBold};
 }

@@ -184,6 +184,8 @@ struct AppState {
     const raft::explain::StepCaption* step = nullptr;
     // The cluster is on its way to the next stop, so `step` describes an earlier state.
     bool is_animating_step = false;
+    // Play has left `step` behind, and is about to tell the next one.
+    bool is_between_captions = false;
     // The state before the latest step, or on the previous page; null if no change is to be
     // highlighted. Valid for the whole frame.
     const raft::sim::Cluster* earlier_cluster = nullptr;

@@ -104,7 +104,8 @@ void Document::AdvancePaced(Micros elapsed) {
     constexpr int kStridesMax = 2000;
     if (!playback_.playing() || elapsed == 0) return;
     pacer_.BeginFrame(elapsed);
-    const raft::explain::Pacer::Source source{history_, Finder(), RoundDescriber()};
+    const raft::explain::Pacer::Source source{history_, Finder(), RoundDescriber(),
+                                              animates_steps_};
     const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
         if (history_.total_work() > work_limit) return;

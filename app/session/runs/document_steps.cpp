@@ -172,10 +172,8 @@ Document::ToldStep Document::StepToTell() {
         const StepCaption* const caption =
             is_fixed ? &*fixed_speed_caption_->step : pacer_.caption();
         if (caption == nullptr) return {};
-        const raft::sim::StepBoundary& start = rounds.start(StepSize::kRound);
-        const bool has_time_passed = history_.now() > start.at + caption->elapsed;
         return {.caption = caption,
-                .is_past = caption->event <= start.event || (!is_fixed && has_time_passed)};
+                .is_past = caption->event <= rounds.start(StepSize::kRound).event};
     }
     const StepPlace here{CurrentPlace(), CurrentStepSize()};
     if (!is_stepping() && std::exchange(paused_caption_place_, here) != here) {

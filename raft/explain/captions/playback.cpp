@@ -7,6 +7,7 @@
 
 #include "raft/base/check.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::explain {
 
@@ -139,7 +140,7 @@ Micros ReadingTime(const LocalizedText& text) {
 }
 
 Micros ReadingTime(const StepCaption& step) {
-    return ReadingTime(step.sentence) * 7 / 10;
+    return ReadingTime(JoinSentences(step.sentence, step.details)) * 7 / 10;
 }
 
 std::optional<StepCaption> RoundToTell(const Cluster& cluster, const FindEvent& find_event,
@@ -173,22 +174,22 @@ void Pacer::OnPaused() {
 std::optional<Pacer::Stride> Pacer::Next(const Source& source, const NextMove& move) {
     const Cluster& cluster = source.history.cluster();
     const bool has_new_text = TakeEndOfRound(source.history, move.command) && TellRound(source);
-    if (std::exchange(was_paused_, false)) real_hold_left_ = 0;
+    was_paused_ = false;
     if (has_new_text) return std::nullopt;
 
     if (move.command != nullptr && !ReplacesCaption(cluster, *move.command))
         return Stride{cluster.now() - 1, true};
-    real_hold_left_ -= Spend(real_hold_left_);
-    if (real_hold_left_ > 0) return std::nullopt;
+    if (!source.drifts) {
+        Spend(reading_.real_left);
+        if (reading_.real_left > 0) return std::nullopt;
+    }
 
     if (!current_span_ || current_span_->reached_time != cluster.now() ||
         current_span_->move_due != move.due)
         current_span_ = Plan(cluster, move.due);
     ConstantSpeedSpan& span = *current_span_;
     if (real_time_budget_ == 0 && span.real_elapsed < span.real_duration) return std::nullopt;
-    const Micros spent = Spend(span.real_duration - span.real_elapsed);
-    real_animation_left_ -= std::min(real_animation_left_, spent);
-    span.real_elapsed += spent;
+    span.real_elapsed += Spend(span.real_duration - span.real_elapsed);
     if (span.real_elapsed < span.real_duration) {
         const Micros at = span.start_time + MulDiv(span.end_time - span.start_time,
                                                    span.real_elapsed, span.real_duration);
@@ -204,6 +205,8 @@ Micros Pacer::Spend(Micros real_time) {
     const Micros spent = std::min(real_time_budget_, real_time);
     real_time_budget_ -= spent;
     real_caption_left_ -= std::min(real_caption_left_, spent);
+    for (Delay* const delay : {&reading_, &animation_})
+        delay->real_left -= std::min(delay->real_left, spent);
     return spent;
 }
 
@@ -233,8 +236,11 @@ bool Pacer::TellRound(const Source& source) {
             caption_.reset();
             return false;
         }
-        // A sentence that differs from an earlier one only in names and numbers is read quickly.
-        reading_time = repeats == 0 ? ReadingTime(*step) : ReadingTime(*step) * 3 / 5;
+        // A reason is read once, and a sentence that differs from an earlier one only in names and
+        // numbers is read quickly.
+        const bool has_new_details = told_details_.insert(step->details.english()).second;
+        reading_time = ReadingTime(has_new_details ? *step : StepCaption{step->sentence});
+        if (repeats > 0) reading_time = reading_time * 3 / 5;
         caption_ = std::move(step);
     } else {
         // Keep the step's caption, so that the state's does not flash up between two steps.
@@ -244,11 +250,16 @@ bool Pacer::TellRound(const Source& source) {
         if (!stays) caption_.reset();
         return false;
     }
-    // The caption can still be read while the next round is animated.
-    real_hold_left_ = std::max(reading_time - kFollowedFlight, kFollowedFlight / 2);
-    real_caption_left_ = reading_time + kSecond;
-    real_animation_left_ = kFollowedFlight;
-    animation_end_time_ = ForecastStep(cluster, StepSize::kRound).end_time;
+    const Micros now = cluster.now();
+    real_caption_left_ = reading_time + kFollowedFlight + kSecond;
+    reading_ = {was_paused_ ? 0 : reading_time, ForecastStep(cluster, StepSize::kInput).end_time};
+    const Micros end_time = ForecastStep(cluster, StepSize::kRound).end_time;
+    // The drift has already shown a part of the flight.
+    const Micros flight_time =
+        source.drifts && !was_paused_
+            ? MulDiv(kFollowedFlight, end_time - reading_.end_time, end_time - now)
+            : kFollowedFlight;
+    animation_ = {reading_.real_left + flight_time, end_time};
     return true;
 }
 
@@ -257,22 +268,26 @@ int Pacer::CountRepeats(const Cluster& cluster, std::size_t pattern, int rank) {
     constexpr int kTurningPointRank = 9;
     const Micros quiet_time = cluster.now() - std::exchange(last_counted_time_, cluster.now());
     const bool is_action = cluster.rounds().effect() == RoundTracker::Effect::kAction;
-    if (is_action || rank >= kTurningPointRank || quiet_time > FocusDuration(cluster))
+    if (is_action || rank >= kTurningPointRank || quiet_time > FocusDuration(cluster)) {
         repeat_counts_.clear();
+        told_details_.clear();
+    }
     return repeat_counts_[pattern]++;
 }
 
 Pacer::ConstantSpeedSpan Pacer::Plan(const Cluster& cluster, std::optional<Micros> move_due) const {
     const Micros now = cluster.now();
     const Micros end_time = move_due.value_or(now + cluster.options().node.election_timeout_min);
-    // The forecast knows neither the script nor recorded actions, which may end the round.
-    const bool may_end_round = end_time >= animation_end_time_ || move_due != cluster.NextDue();
-    const Micros animation_time =
-        may_end_round ? real_animation_left_
-                      : MulDiv(real_animation_left_, end_time - now, animation_end_time_ - now);
+    // The forecast knows neither the script nor recorded actions, which may come first.
+    const auto share_of = [&](const Delay& delay) {
+        return end_time >= delay.end_time || move_due != cluster.NextDue()
+                   ? delay.real_left
+                   : MulDiv(delay.real_left, end_time - now, delay.end_time - now);
+    };
     return {.start_time = now,
             .end_time = end_time,
-            .real_duration = std::max(IdleTime(cluster, end_time - now), animation_time),
+            .real_duration = std::max(
+                {IdleTime(cluster, end_time - now), share_of(reading_), share_of(animation_)}),
             .reached_time = now,
             .move_due = move_due};
 }

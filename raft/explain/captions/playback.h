@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "raft/base/i18n.h"
@@ -60,7 +61,7 @@ class Playback {
 // The real time needed to read `text`.
 [[nodiscard]] Micros ReadingTime(const LocalizedText& text);
 
-// The real time needed to read the sentence of a step; shorter, because the picture helps.
+// The real time needed to read both lines of a step's caption; shorter, because the picture helps.
 [[nodiscard]] Micros ReadingTime(const StepCaption& step);
 
 // Returns the caption of the latest round.
@@ -77,9 +78,9 @@ using DescribeRound = std::function<StepCaption()>;
 [[nodiscard]] Speed TypicalAutoSpeed(const Cluster& cluster);
 
 // Decides how quickly virtual time passes. It plays the rounds of Step: after each one that changes
-// something, the clock stands still while the caption is read, and then the next one is animated.
-// Idle rounds and load pass quickly. It never changes the history, and its schedule does not depend
-// on how real time is divided into frames.
+// something, the next input waits until the caption has been read, and then the next round is
+// animated. Idle rounds and load pass quickly. It never changes the history, and its schedule does
+// not depend on how real time is divided into frames.
 //
 // For each frame, call `BeginFrame`, and then carry out the results of `Next` until there is none.
 class Pacer {
@@ -89,6 +90,8 @@ class Pacer {
         const History& history;
         FindEvent find_event{};
         DescribeRound describe{};
+        // While a caption is read, the clock creeps up to the next input instead of standing still.
+        bool drifts = false;
     };
     // The script line or simulator event that comes next; see `ScriptRunner::NextMoveDue` and
     // `ScriptRunner::NextCommand`.
@@ -126,6 +129,12 @@ class Pacer {
         std::optional<Micros> move_due{};
     };
 
+    // Real time that must pass before the clock reaches `end_time`.
+    struct Delay {
+        Micros real_left = 0;
+        Micros end_time = 0;
+    };
+
     // Returns whether a round has ended since the last call.
     bool TakeEndOfRound(const History& history, const Command* next_command);
     // Sets the caption and the pause for the round that has ended. Returns whether the text is new.
@@ -144,12 +153,12 @@ class Pacer {
     bool was_paused_ = false;
 
     std::optional<StepCaption> caption_{};
-    Micros real_caption_left_ = 0;    // Until the state's caption may replace `caption_`.
-    Micros real_hold_left_ = 0;       // Until the clock moves again.
-    Micros real_animation_left_ = 0;  // Real time that must pass before `animation_end_time_`.
-    Micros animation_end_time_ = 0;
+    Micros real_caption_left_ = 0;  // Under load, until the state's caption may replace `caption_`.
+    Delay reading_{};               // Ends before the next input.
+    Delay animation_{};             // Ends with the next round, and includes `reading_`.
 
     std::map<std::size_t, int> repeat_counts_{};  // By pattern.
+    std::set<std::string> told_details_{};        // Of the counted rounds, in English.
     Micros last_counted_time_ = 0;                // The time of the latest counted round.
 };
 

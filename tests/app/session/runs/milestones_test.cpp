@@ -160,7 +160,7 @@ TEST_CASE("milestones: they do not depend on how a position was reached") {
     CHECK(TextOf(followed.all()).find("x=1") == std::string::npos);
 }
 
-TEST_CASE("suggestions: following them shows all of Raft within three minutes") {
+TEST_CASE("suggestions: following them shows all of Raft within five minutes") {
     for (int seed = 1; seed <= 30; ++seed) {
         const std::string servers = seed % 3 != 0 ? "5" : seed % 2 == 0 ? "3" : "7";
         const bool has_noop = seed % 5 < 2;
@@ -175,7 +175,7 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         raft::sim::Micros real_time = 0;
         int step_count = 0;
         // The user looks at the button every two seconds.
-        for (; real_time < 300 * kSecond && count(&Fact::commits_configuration) < 2;
+        for (; real_time < 400 * kSecond && count(&Fact::commits_configuration) < 2;
              real_time += 2 * kSecond) {
             for (int frame = 0; frame < 10; ++frame) workspace.Advance(kSecond / 5);
             milestones.Update(workspace.run().history(),
@@ -186,7 +186,7 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
             step_count += suggestion ? 1 : 0;
         }
         INFO(TextOf(milestones.past()));
-        CHECK(real_time < 180 * kSecond);
+        CHECK(real_time < 300 * kSecond);
         CHECK(step_count == (has_noop ? 8 : 10));
         CHECK(count(&Fact::Is<facts::Elected>) >= 3);
         CHECK(count(&Fact::Is<facts::SnapshotInstalled>) >= 1);

@@ -104,12 +104,16 @@ std::string TextOf(const std::vector<Shown>& shown) {
 // The last caption may have been cut short.
 void CheckReadable(const std::vector<Shown>& shown) {
     for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
-        const raft::explain::StepCaption& step = shown[i].step;
+        raft::explain::StepCaption step = shown[i].step;
         INFO(i, ": ", step.sentence.english());
         const auto is_alike = [&](const Shown& other) {
             return other.step.pattern == step.pattern;
         };
         const bool is_repeat = &*std::ranges::find_if(shown, is_alike) != &shown[i];
+        const auto has_same_details = [&](const Shown& other) {
+            return other.step.details.english() == step.details.english();
+        };
+        if (&*std::ranges::find_if(shown, has_same_details) != &shown[i]) step.details = {};
         CHECK(shown[i].duration + 2 * kFrame >=
               raft::explain::ReadingTime(step) / (is_repeat ? 2 : 1));
     }
@@ -119,8 +123,10 @@ void CheckReadable(const std::vector<Shown>& shown) {
 // each for long enough. Returns the captions.
 std::string PlayAction(Workspace& workspace, const std::string& action,
                        const std::function<bool()>& done, Micros real_time_max) {
+    workspace.run().document().SetAnimatesSteps(true);
     Type(workspace, action);
     session::Document stepped = workspace.run().document();
+    stepped.SetAnimatesSteps(false);
     const std::vector<Shown> shown = Watch(workspace, done);
     std::string expected;
     for (stepped.Pause(); stepped.history().position() <= workspace.run().history().position();
@@ -148,7 +154,7 @@ TEST_CASE("automatic speed: each round of a write can be read") {
             const auto is_answered = [&] {
                 return !workspace.run().cluster().requests().back().waiting();
             };
-            const std::string text = PlayAction(workspace, "put x 1", is_answered, 12 * kSecond);
+            const std::string text = PlayAction(workspace, "put x 1", is_answered, 22 * kSecond);
             CHECK(text.find("committed x=1") != text.npos);
         }
     }
@@ -164,11 +170,37 @@ TEST_CASE("automatic speed: each round of a membership change on a fresh cluster
             };
             const std::string newcomer = "S" + std::to_string(std::stoi(servers) + 1);
             const std::string text =
-                PlayAction(workspace, "add " + newcomer, has_finished, 45 * kSecond);
+                PlayAction(workspace, "add " + newcomer, has_finished, 70 * kSecond);
             // The leader needs a committed entry of its own term first.
             CHECK_MESSAGE(text.find("no-op") < text.find("S1 committed"), text);
             CHECK(workspace.run().cluster().servers()[0].node().commit_index() == 4);
-            PlayAction(workspace, "remove " + newcomer, has_finished, 20 * kSecond);
+            PlayAction(workspace, "remove " + newcomer, has_finished, 35 * kSecond);
+        }
+    }
+}
+
+TEST_CASE("automatic speed: while a caption is read, messages drift and nothing happens") {
+    for (const bool is_animated : {true, false}) {
+        Workspace workspace(ScriptOf("seed 3\n"));
+        session::Document& document = workspace.run().document();
+        document.SetAnimatesSteps(is_animated);
+        PlayUntilTerm(workspace, 1);
+        // The candidacy, the votes and the election.
+        for (int round = 0; round < 3; ++round) {
+            INFO("animated: ", is_animated, ", round ", round);
+            PlayUntil(workspace, [&] { return !document.StepToTell().is_past; });
+            const Micros reading_time = raft::explain::ReadingTime(*document.StepToTell().caption);
+            const EventId last_event = document.cluster().last_event();
+            for (int third = 0; third < 3; ++third) {
+                const Micros before = document.history().now();
+                PlayFor(workspace, reading_time * 3 / 10);
+                CHECK((document.history().now() > before) == is_animated);
+                CHECK(document.cluster().last_event() == last_event);
+                CHECK_FALSE(document.StepToTell().is_past);
+            }
+            PlayUntil(workspace, [&] { return document.cluster().last_event() > last_event; });
+            const auto told = document.StepToTell();
+            CHECK((told.is_past || told.caption->event > last_event));
         }
     }
 }
@@ -231,7 +263,7 @@ TEST_CASE("automatic speed: the first election starts soon and is slow, at any l
         const Micros election = PlayElection(workspace);
         CHECK(waited < 2500 * kMillisecond);
         CHECK(election > 5 * kSecond);
-        CHECK(election < 12 * kSecond);
+        CHECK(election < 16 * kSecond);
     }
 }
 
@@ -315,7 +347,7 @@ TEST_CASE("automatic speed: time keeps passing under load and in endless electio
     CHECK(PlayElection(loaded) < 30 * kSecond);
 
     Workspace split = PlayedToEnd("crash S1\ncrash S2\ncrash S3\n");
-    CHECK(PlayUntilTerm(split, 10) < 60 * kSecond);
+    CHECK(PlayUntilTerm(split, 10) < 100 * kSecond);
 }
 
 TEST_CASE("automatic speed: a fixed speed replaces it until it is chosen again") {
