@@ -152,6 +152,17 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
         {view.Say(_("heartbeat answered")), view.theme.text_muted, true},
         {view.translator.Say(_("by {servers}", "after: heartbeat answered"), {{"servers", names}}),
          view.theme.text_muted}};
+    std::vector<raft::NodeId> unreachable;
+    for (const raft::Progress& progress : node.leading()->progress) {
+        if (!view.cluster.Has(progress.id) || followers.contains(progress.id)) continue;
+        if (!view.cluster.server(progress.id).up() ||
+            view.cluster.network().IsCut(node.id(), progress.id))
+            unreachable.push_back(progress.id);
+    }
+    if (unreachable.empty() || unreachable.size() > kNamedFollowersMax) return;
+    label.lines.push_back({view.translator.Say(_("cannot reach {servers}"),
+                                               {{"servers", view.translator.Servers(unreachable)}}),
+                           view.theme.alarm});
 }
 
 void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {

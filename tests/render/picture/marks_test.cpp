@@ -600,6 +600,7 @@ TEST_CASE_FIXTURE(SteppedScreen, "marks: after a heartbeat, the leader shows who
     Play(kLed + "crash S2\ncrash S5\nrun 100ms\n");
     for (int i = 0; i < 2; ++i) Step();
     Draw([&](const View& view) { CHECK(Picture(view).paper.HasText("by S3 S4")); });
+    Draw([&](const View& view) { CHECK(Picture(view).paper.HasText("cannot reach S2 S5")); });
 }
 
 TEST_CASE("marks: each message lies on its own link, and points at its receiver") {
