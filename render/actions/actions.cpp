@@ -812,7 +812,7 @@ void HandleEscape(const View& view) {
     } else if (ui.in_present_mode) {
         // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
         const char* const request = view.Say(_("Press Esc again to leave Present mode."));
-        ui.in_present_mode = ui.toast_text != request;
+        if (ui.toast_text == request) LeavePresentMode(view);
         ui.toast_text = ui.in_present_mode ? request : "";
     } else if (IsInteractiveSlide(ui)) {
         ui.slide.reset();

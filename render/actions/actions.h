@@ -49,6 +49,7 @@ enum class Action : std::uint8_t {
     kSmallBack,
     kCaption,
     kPropose,
+    kRead,
     kCrash,
     kRestartServer,
     kPartition,

@@ -139,7 +139,7 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
     return _("An election is under way.");
 }
 
-// Whether the screen has the panels, and with them `DrawWaitingChanges`.
+// Whether the screen has the panels, and with them `DrawWaitingChange`.
 bool ShowsWaitingChanges(const View& view) {
     return !view.InLesson() && !view.ui.slide;
 }
@@ -226,7 +226,8 @@ std::vector<ActionSpec> ActionBarRows() {
          .handler =
              [](const View& view) {
                  DoClusterCommand(view, NextGet(view.cluster, RequestTarget(view, true)));
-             }},
+             },
+         .id = Action::kRead},
         {.title = _("Partition the network…"),
          .description = _("Isolate the leader, or split the servers into two groups."),
          .chords = {ImGuiKey_X},
@@ -355,6 +356,7 @@ std::vector<ActionSpec> ClusterActions() {
 
 std::optional<NodeId> TargetOf(const View& view, Action action) {
     if (action == Action::kPropose) return RequestTarget(view, false);
+    if (action == Action::kRead) return RequestTarget(view, true);
     if (action == Action::kRestartServer) return RestartTarget(view);
     if (action != Action::kCrash && action != Action::kSnapshot) return std::nullopt;
     return SelectedOrLeader(view);
@@ -437,19 +439,12 @@ void DoClusterCommand(const View& view, sim::Command command) {
     if (waits) command = sim::ChangeMembers{.change = change_members->change, .when_ready = true};
     // A lesson's tasks are about the request's way to the leader too.
     const auto* const write = command.As<sim::ClientCommand>();
-    const bool is_at_once = write != nullptr && write->to && !view.InLesson();
-    if (write != nullptr) {
+    if (write != nullptr && write->to && !view.InLesson()) {
         sim::ClientCommand own_write = *write;
-        own_write.at_once |= is_at_once;
+        own_write.at_once = true;
         command = own_write;
     }
     view.Do(command);
-    const bool needs_time = EffectOf(command) == sim::CommandEffect::kRequest;
-    // Lessons resume by themselves.
-    if (!needs_time || view.app_state.playing || view.InLesson()) return;
-    view.ui.toast_text = view.Say(view.cluster.leader() && !waits && !is_at_once
-                                      ? _("Sent. Press Play or Step to continue.")
-                                      : _("Press Play or Step to continue."));
 }
 
 MsgId WhyNotRunning(const sim::Server& server) {

@@ -37,8 +37,7 @@ namespace render::views {
 [[nodiscard]] std::optional<raft::NodeId> DisruptiveServer(const raft::sim::Cluster& cluster);
 
 // Posts `command`; a membership change that cannot start yet, with `when-ready`, and outside
-// lessons a write to one server, with `at-once`. If it needs time to pass, and playback is paused,
-// says so.
+// lessons a write to one server, with `at-once`.
 void DoClusterCommand(const View& view, raft::sim::Command command);
 
 // ---- Why an action is impossible; each returns an empty message if it is possible ----
@@ -54,7 +53,7 @@ inline constexpr MsgId kNoLeader{_("There is no leader.")};
 [[nodiscard]] MsgId WhyNoTransfer(const raft::sim::Cluster& cluster, const raft::sim::Server& to);
 // Why the leader cannot start any membership change now.
 [[nodiscard]] MsgId WhyChangeWaits(const raft::sim::Cluster& cluster);
-// Includes that reason only where `DrawWaitingChanges` is not on screen, as in a lesson.
+// Includes that reason only where `DrawWaitingChange` is not on screen, as in a lesson.
 [[nodiscard]] MsgId WhyNoChange(const View& view, const raft::MembershipChange& change);
 
 // ---- Menu pages ----

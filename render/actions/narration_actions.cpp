@@ -74,4 +74,12 @@ void ReturnToOrigin(const View& view) {
     view.PostIntent(Return{});
 }
 
+void LeavePresentMode(const View& view) {
+    view.ui.in_present_mode = false;
+    const LectureOrigin& origin = view.ViewState<LectureOrigin>();
+    if (view.app_state.narration.kind == RunKind::kLecture &&
+        origin.path_or_id == view.app_state.script_path_or_id)
+        view.ui.Open(origin.page);
+}
+
 }  // namespace render::views

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 #include "render/state/view.h"
@@ -18,5 +19,13 @@ inline constexpr int kNoDigit = -1;
 [[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
 // Closes the run on screen, and shows the one from which it was opened; see `ReturnLabel`.
 void ReturnToOrigin(const View& view);
+
+// The page from which a lecture was last opened or resumed.
+struct LectureOrigin {
+    std::string path_or_id{};
+    Page page = Page::kSession;
+};
+// Ends Present mode. A lecture that was opened from a page returns there, and can be resumed.
+void LeavePresentMode(const View& view);
 
 }  // namespace render::views

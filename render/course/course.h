@@ -30,7 +30,7 @@ void WriteTimeoutTradeoff(const View& view, HtmlWriter& html);
 [[nodiscard]] const raft::sim::Cluster& FirstRunOf(const View& view);
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawBranchLogs(const View& view, const Rect& area);
-// Draws the label of `example` at the left end of `strip`. A change stands out, and is ruled off.
+// Draws the label of `example` at the left end of `strip`.
 void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
                       Language language, const Rect& strip);
 // Draws the label of the page's example, if it has one, at the top of `area`, and removes it from

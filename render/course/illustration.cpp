@@ -186,7 +186,7 @@ void DrawStatusRow(const View& view, Rect& area) {
              strip.max - Vec2{theme.spacing.medium, 0}};
     TextStyle style{{}, row.height() * 0.72F, FontKind::kSemiBold};
     const float label_width =
-        canvas.MeasureText(example.Label().In(view.ui.language), style).x + 1.7F * row.height();
+        canvas.MeasureText(example.Label().In(view.ui.language), style).x + row.height() / 2;
     const auto width_of = [&](const StatusNote& note) {
         return canvas.MeasureText(note.text, style).x + style.size * (note.icon ? 2.0F : 0.8F);
     };

@@ -438,7 +438,6 @@ class NarrationStrip {
 
 void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
     DrawIllustration(WithTheme(view, PictureTheme(view)), layout.picture, layout.picture.max.y);
-    DrawToast(view, layout.picture, /*at_top=*/true);
     NarrationStrip(view, layout.text, layout.text.height()).Draw();
     DrawScrubber(view, {{layout.picture.min.x, layout.picture.max.y - ScrubberHalfHeight(view)},
                         layout.picture.max});
@@ -529,7 +528,6 @@ void DrawLesson(const View& view, Vec2 screen) {
                         view.theme.stage_fill);
     DrawIllustration(view, illustration_area,
                      view.ui.slide ? screen.y : screen.y - usual_height - gap);
-    DrawToast(view, view.ViewState<LessonLayout>().illustration_area, /*at_top=*/true);
     strip.Draw();
     DrawScrubber(view, strip.bounds());
     // Last, so that Tab reaches the page before the top bar.

@@ -15,7 +15,6 @@
 #include "render/course/scrubber.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -29,24 +28,18 @@ bool IsReplaying(const View& view) {
     return view.app_state.scrubber.is_rewound && !view.app_state.scrubber.hides_milestones;
 }
 
-// Returns the lesson right after the open one, if the core path skips it; otherwise null.
-const Scenario* SkippedLesson(const View& view) {
+// Returns whether the core path skips the lesson right after the open one.
+bool SkipsNextLesson(const View& view) {
     const auto& scenarios = view.app_state.scenarios;
     const auto open_lesson =
         std::ranges::find(scenarios, view.app_state.script_path_or_id, &Scenario::id);
-    if (open_lesson == scenarios.end()) return nullptr;
+    if (open_lesson == scenarios.end()) return false;
     const auto next = std::ranges::find_if(open_lesson + 1, scenarios.end(), &Scenario::InCourse);
-    const bool is_skipped =
-        next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
-    return is_skipped ? &*next : nullptr;
+    return next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
 }
 
 void ShowAllPanels(const View& view) {
     view.ui.shows_all_panels = true;
-}
-
-void OpenPalette(const View& view) {
-    view.ui.Open(Dialog::kPalette);
 }
 
 void FollowCommandLink(const View& view, const std::string& command) {
@@ -211,16 +204,14 @@ class PageWriter {
     }
 
     void AddClosingTexts(std::vector<PageText>& texts) const {
-        if (!narration_.paper_section.empty() && !narration_.takeaway.empty()) {
+        if (!narration_.takeaway.empty()) {
             Add(texts,
                 raft::FormatText(
-                    _("The rule ({source})"),
+                    narration_.paper_section.empty() ? _("What you have learned")
+                                                     : _("What you have learned ({source})"),
                     {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
                 theme_.text_muted, kMinorFontScale);
         }
-        if (!narration_.rule_id.empty())
-            AddLink(texts, _("See it among the rules"),
-                    Posting(ShowRules{.rule_id = narration_.rule_id}), !texts.empty());
         Add(texts,
             narration_.takeaway.empty() ? _("You have reached the end.") : narration_.takeaway,
             theme_.text);
@@ -233,23 +224,15 @@ class PageWriter {
                 _("Now write your own Raft. On the desktop, “raftarium test” tests a solution of "
                   "the MIT 6.5840 lab, and Raftarium checks a JSON trace from any language."),
                 theme_.text, kMinorFontScale, FontKind::kRegular);
-            if (view_.app_state.open_documentation)
-                AddLink(
-                    texts, _("Documentation"),
-                    [](const View& view) { view.app_state.open_documentation(); }, true);
         }
         AddLinkToLesson(texts);
+        if (view_.shows_controls) Add(texts, ResultText(view_), theme_.text, kMinorFontScale);
         // The question leads to the lesson right after this one.
-        const Scenario* const skipped = SkippedLesson(view_);
-        Add(texts,
-            skipped == nullptr ? narration_.next_lesson_teaser
-                               : raft::FormatText(_("Optional lesson {n}: {question}"),
-                                                  {{"n", skipped->lesson_number},
-                                                   {"question", narration_.next_lesson_teaser}}),
-            theme_.accent, kMinorFontScale, FontKind::kRegular);
-        // A wider screen has the result above the illustration.
-        if ((room_.is_narrow || room_.scrolls) && view_.shows_controls)
-            Add(texts, ResultText(view_), theme_.text_muted, kMinorFontScale, FontKind::kRegular);
+        if (!narration_.next_lesson_teaser.empty() && !SkipsNextLesson(view_))
+            Add(texts,
+                raft::FormatText(_("Next: {question}"),
+                                 {{"question", narration_.next_lesson_teaser}}),
+                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
     }
 
     void AddSolvedTaskTexts(std::vector<PageText>& texts) const {
@@ -370,7 +353,7 @@ class PageWriter {
                 if (narration_.is_scene) return BackLabel();
                 if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
                 if (narration_.next_lesson_id.empty()) return view_.Say(_("Back to the course"));
-                if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
+                if (SkipsNextLesson(view_)) return view_.Say(_("Next core lesson"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
             case State::kInactive:
                 return view_.Say(ReturnLabel(view_));
@@ -402,13 +385,12 @@ class PageWriter {
             link("###tell-skip",
                  narration_.task_was_solved ? _("Continue", "to the next text") : _("Skip"),
                  PageRequest{Navigation::kNext});
-            // On a phone, the solution takes the place of the hints when they are used up.
-            if (!narrow || !narration_.has_more_hints)
-                link("###tell-way", _("Show solution"), PageRequest{Navigation::kShowSolution});
-            // Hint precedes the links that an action adds, so that Undo does not take its place.
-            if (narration_.has_more_hints)
+            // The solution takes the place of the hints when they are used up.
+            if (narration_.has_more_hints) {
                 link("###tell-hint", _("Hint"), PageRequest{Navigation::kHint});
-            if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
+            } else {
+                link("###tell-way", _("Show solution"), PageRequest{Navigation::kShowSolution});
+            }
             if (!narrow || !(narration_.task_has_actions || narration_.task_is_rewound))
                 link("###tell-again", _("Reset"), PageRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
@@ -429,9 +411,6 @@ class PageWriter {
             const std::string& source = view_.app_state.script_path_or_id;
             link("###tell-more", _("More like this"),
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
-        } else if (narration_.state == State::kEnded && !narration_.chosen_bugs) {
-            if (const Scenario* const skipped = SkippedLesson(view_))
-                link("###tell-optional", _("Optional lesson"), OpenScenario{skipped->id});
         }
         return links;
     }
@@ -504,10 +483,6 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     if (!view.cluster.violations().empty() && view.Shows(raft::sim::ScreenPart::kRing) &&
         !view.OnSlide())
         notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
-    if (const raft::LocalizedText result = ResultText(view);
-        !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
-        (!UsesLargeText(view) || HtmlLayoutOf(view) == HtmlLayout::kLesson))
-        notes.push_back({view.translator.Say(result), theme.accent});
     return notes;
 }
 

@@ -70,7 +70,7 @@ struct StatusNote {
     Color color{};
     std::optional<Icon> icon{};  // Drawn before the text.
 };
-// Says that the run is not Raft's, what the warning signs on servers mean, and the lesson's result.
+// Says that the run is not Raft's, and what the warning signs on servers mean.
 [[nodiscard]] std::vector<StatusNote> StatusNotes(const View& view, bool narrow);
 
 // Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".

@@ -194,26 +194,35 @@ bool FollowPointerAtControls(const View& view, const Rect& bar) {
     return is_shown;
 }
 
-// A lecturer wants the panels behind the slide, but a reader wants to leave the lecture.
 void ExitSlides(const View& view) {
     if (IsReadOnPhone(view) && NeedsReturnButton(view)) return PressReturnButton(view);
-    Perform(view, Action::kPresent);
-    if (IsReadOnPhone(view)) view.ui.Open(Page::kStart);
+    LeavePresentMode(view);
+    // A phone has no use for the panels behind the slide.
+    if (IsReadOnPhone(view) && view.ui.page == Page::kSession) view.ui.Open(Page::kStart);
 }
 
-// Draws a bar of links over the top edge, but only while the pointer is there: the class should
+// Names the keys at the bottom of the title slide, because the later slides have no controls.
+void DrawKeysHint(const View& view, Vec2 screen) {
+    if (!view.ui.shows_title_slide || !view.shows_controls || view.ui.is_touch_input) return;
+    const Theme& theme = view.theme;
+    WindowCanvas(view).Text(
+        {screen.x / 2, screen.y - theme.spacing.huge},
+        view.Say(_("→ next slide  ·  ← previous slide  ·  Esc twice to exit")),
+        {theme.text_muted, theme.font_size.small, FontKind::kRegular, Align::kCenter});
+}
+
+// Draws a bar of links over the top edge, but only while the pointer is in use: the class should
 // not see it.
 void DrawSlideControls(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
     const bool is_shown = FollowPointerAtControls(view, bar) || IsReadOnPhone(view);
-    // A side run has no other control for its steps. The title slide shows the way on to whoever
-    // looks for it with a finger or the pointer.
-    const bool is_looking =
-        view.ui.is_touch_input || (ImGui::IsMousePosValid() && view.ui.tooltip_seconds_left > 0);
+    const bool is_pointing =
+        !view.ui.is_touch_input && ImGui::IsMousePosValid() && view.ui.tooltip_seconds_left > 0;
+    // A side run has no other control for its steps.
     const bool is_needed =
-        view.app_state.narration.has_left_page() || (view.ui.shows_title_slide && is_looking);
+        view.app_state.narration.has_left_page() || view.ui.shows_title_slide || is_pointing;
     if (!view.shows_controls || !(is_shown || is_needed)) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
@@ -233,9 +242,6 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         if (link("###play", view.app_state.playing ? _("Pause") : _("Play")))
             Perform(view, Action::kPlay);
         if (link("###back", _("Back", "playback"))) Perform(view, Action::kBack);
-        // A phone needs the room for the caption's switch.
-        if (!IsPhoneWidth(screen.x, theme.scale) && link("###small-back", _("Small step back")))
-            Perform(view, Action::kSmallBack);
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     } else {
         if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
@@ -244,10 +250,12 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     }
     // A lecturer who prepares a class looks for the other links on the title slide. On a touch
     // screen they would never go away.
-    const bool is_preparing = view.ui.shows_title_slide && !view.ui.is_touch_input;
+    const bool is_preparing = view.ui.shows_title_slide && is_pointing;
     if (!is_shown && !is_preparing) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
+    if (!IsReadOnPhone(view) && link("###slides-panels", _("Panels")))
+        Perform(view, Action::kPresent);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);
     if (view.ui.can_swap_screens && !ShowsPresenterView(view.ui) &&
@@ -405,23 +413,10 @@ std::optional<std::size_t> DrawThumbnails(const View& view, const Rect& area,
 
 void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
                       Language language, const Rect& strip) {
-    using Change = raft::course::Example::Change;
-    const std::string label = example.Label().In(language);
-    const float height = strip.height();
-    const float y = strip.center().y;
-    TextStyle style{theme.text_muted, height * 0.72F, FontKind::kSemiBold};
-    if (example.change == Change::kNone) return canvas.Text({strip.min.x, y}, label, style);
-    const bool is_new = example.change == Change::kNewCluster;
-    const Color color = is_new ? theme.accent : theme.text;
-    style.color = theme.panel_fill;
-    const float right = strip.min.x + canvas.MeasureText(label, style).x + 1.7F * height;
-    if (right < strip.max.x)
-        canvas.Line({right, y}, {strip.max.x, y},
-                    {color, height / 8, is_new ? 0 : height / 2, height / 3});
-    canvas.FillRect({strip.min, {right, strip.max.y}}, height / 2, color);
-    DrawIcon(canvas, is_new ? Icon::kPlus : Icon::kUndo, {strip.min.x + 0.65F * height, y},
-             0.6F * height, style.color);
-    canvas.Text({strip.min.x + 1.2F * height, y}, label, style);
+    const bool is_changed = example.change != raft::course::Example::Change::kNone;
+    canvas.Text(
+        {strip.min.x, strip.center().y}, example.Label().In(language),
+        {is_changed ? theme.text : theme.text_muted, strip.height() * 0.72F, FontKind::kSemiBold});
 }
 
 void DrawExampleStrip(const View& view, Rect& area) {
@@ -505,15 +500,13 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     // The top of the title slide is left to the controls.
     const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
     AddCaptionButtons(view, {{0, caption_top}, area.max});
+    DrawKeysHint(view, screen);
     EndPanel();
     const bool has_views =
         slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing;
     if (has_views) DrawViewsOnSlide(view, picture_box);
     if (narration.has_left_page()) DrawSideRunCaption(view, on_screen(layout.caption_box), screen);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
-    // On a phone, the controls take the whole margin.
-    const float toast_top = IsReadOnPhone(view) ? SlideControlsHeight(view.theme) : area.min.y;
-    DrawToast(view, {{area.min.x, toast_top}, area.max}, /*at_top=*/true);
     DrawSlideControls(view, screen);
 }
 

@@ -18,6 +18,7 @@
 #include "raft/sim/history/script_runner.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
+#include "render/actions/narration_actions.h"
 #include "render/course/course.h"
 #include "render/course/page_content.h"
 #include "render/course/search.h"
@@ -37,6 +38,7 @@ namespace {
 
 void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
+    if (!request.is_on_top) view.ViewState<LectureOrigin>() = {request.path, view.ui.page};
     // For a run on top, the page stays, so that it is the one to return to.
     if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
     view.ui.Open(request.is_on_top ? view.ui.page : Page::kSession);
@@ -87,13 +89,11 @@ FormRow TitleRowOf(const View& view, const Scenario& scenario) {
             .id = scenario.id};
 }
 
-// Adds a title with its summary. A click opens the scenario.
-void DescribeScenario(Form& form, const Scenario& scenario) {
-    const View& view = form.view;
+// Returns the title, with how the student has done.
+FormRow ProgressRowOf(const View& view, const Scenario& scenario) {
     FormRow row = TitleRowOf(view, scenario);
-    row.text = scenario.summary;
-    row.is_current = scenario.id == view.app_state.script_path_or_id;
-    if (scenario.is_core) row.tag = _("Core");
+    row.ink = Ink::kMuted;
+    if (scenario.is_core && !IsDone(view, scenario)) row.tag = _("Core");
     if (const raft::course::Tally tally = TallyOfScenario(view, scenario.id);
         tally.attempt_count > 0) {
         row.tag = raft::FormatText(_("{right} of {all} right at first"),
@@ -105,6 +105,15 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
         row.icon = Icon::kWarning;
         if (!TallyOfScenario(view, scenario.id).is_weak()) row.tag = _("To review");
     }
+    return row;
+}
+
+// Adds a title with its summary. A click opens the scenario.
+void DescribeScenario(Form& form, const Scenario& scenario) {
+    const View& view = form.view;
+    FormRow row = ProgressRowOf(view, scenario);
+    row.text = scenario.summary;
+    row.is_current = scenario.id == view.app_state.script_path_or_id;
     // A lecture is no visit, and neither is a lesson that is begun from the start page.
     const bool is_visit = view.ui.page == Page::kScenarios && !scenario.IsBuiltInLecture();
     if (form.Row(row)) OpenAndClose(view, {.path = scenario.id, .is_on_top = is_visit});
@@ -275,39 +284,32 @@ void DescribeFaq(Form& form) {
     }
 }
 
-// Adds a fold with the lessons that `is_in_group` accepts, unless there is none. Its tag has
-// `section` and the student's progress, or else the tag of `row`, or else the lessons' numbers.
-void DescribeLessonGroup(Form& form, FormRow row, const std::string& section,
-                         const std::function<bool(const Scenario&)>& is_in_group) {
+// Adds the heading of `topic` with the student's progress, and a line for each of its lessons.
+void DescribeChapter(Form& form, const raft::course::LessonTopic& topic,
+                     const Scenario* next_lesson) {
     const View& view = form.view;
-    std::vector<const Scenario*> lessons;
-    std::vector<std::string> ids;
+    std::size_t lesson_count = 0;
     std::size_t done_count = 0;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        if (!scenario.InCourse() || !is_in_group(scenario)) continue;
-        lessons.push_back(&scenario);
-        ids.push_back(scenario.id);
-        done_count += IsDone(view, scenario) ? 1 : 0;
+    for (const Scenario& lesson : view.app_state.scenarios) {
+        if (lesson.topic_id != topic.id || !lesson.InCourse()) continue;
+        lesson_count += 1;
+        done_count += IsDone(view, lesson) ? 1 : 0;
     }
-    if (lessons.empty()) return;
-    if (done_count == lessons.size()) row.ink = Ink::kGood;
-    if (done_count > 0 || row.tag.empty()) {
-        const MsgId tag = done_count > 0        ? _("{done} of {all} done")
-                          : lessons.size() == 1 ? _("lesson {first}")
-                                                : _("lessons {first}–{last}");
-        row.tag = raft::FormatText(tag, {{"done", done_count},
-                                         {"all", lessons.size()},
-                                         {"first", lessons.front()->lesson_number},
-                                         {"last", lessons.back()->lesson_number}});
+    if (lesson_count == 0) return;
+    form.DrawnArea(view.theme.spacing.small);
+    form.Heading(topic.title, HeadingLevel::kMinor,
+                 done_count == 0 ? FormText(topic.paper_section)
+                                 : raft::FormatText(_("{done} of {all} done"),
+                                                    {{"done", done_count}, {"all", lesson_count}}));
+    for (const Scenario& lesson : view.app_state.scenarios) {
+        if (lesson.topic_id != topic.id) continue;
+        FormRow row = ProgressRowOf(view, lesson);
+        row.is_compact = true;
+        row.is_current = &lesson == next_lesson;
+        if (!row.icon) row.icon = row.is_current ? Icon::kPlay : Icon::kCircle;
+        if (form.Row(row)) OpenAndClose(view, {lesson.id});
+        form.DrawnArea(view.theme.spacing.tight);
     }
-    row = WithWeakCount(view, row, ids);
-    if (!section.empty() && form.room().x > 420 * view.theme.scale)
-        row.tag = section + " · " + row.tag.In(view.ui.language);
-    if (!form.BeginFold(row)) return;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        if (is_in_group(scenario)) DescribeScenario(form, scenario);
-    }
-    form.EndFold();
 }
 
 void DescribeExercises(Form& form) {
@@ -431,7 +433,6 @@ void DescribeIntroduction(Form& form) {
         lists_lectures = !lists_lectures;
     const auto lectures = std::ranges::find(app_state.topics, 'L', &Topic::code_letter);
     if (lists_lectures && lectures != app_state.topics.end()) DescribeTopic(form, *lectures);
-    form.DrawnArea(view.theme.spacing.medium);
     const bool is_lecture = app_state.narration.kind == RunKind::kLecture && !app_state.is_example;
     const bool has_work = app_state.is_restored_session || app_state.is_modified || is_lecture ||
                           app_state.narration.page > 1;
@@ -447,6 +448,7 @@ void DescribeIntroduction(Form& form) {
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
+        view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Page::kStart};
         view.ui.Open(Page::kSession);
         // The panels would give the answer to a slide's question away.
         if (is_lecture && !app_state.narration.has_left_page()) view.ui.in_present_mode = true;
@@ -454,19 +456,11 @@ void DescribeIntroduction(Form& form) {
 }
 
 void DescribeLessons(Form& form) {
-    std::vector<std::string> ids;
-    for (const Scenario& scenario : form.view.app_state.scenarios) {
-        if (scenario.InCourse()) ids.push_back(scenario.id);
-    }
-    if (!form.BeginFold(WithWeakCount(form.view, {_("All lessons")}, ids))) return;
-    DescribeLessonGroup(form, {.title = _("Core path"), .tag = _("about 1 hour")}, "§5",
-                        &Scenario::is_core);
-    for (const raft::course::LessonTopic& topic : raft::course::LessonTopics()) {
-        DescribeLessonGroup(form, {.title = topic.title, .id = std::string(topic.id)},
-                            topic.paper_section,
-                            [&](const Scenario& lesson) { return lesson.topic_id == topic.id; });
-    }
-    form.EndFold();
+    const Scenario* const next_lesson = NextCourseStep(form.view).lesson;
+    for (const raft::course::LessonTopic& topic : raft::course::LessonTopics())
+        DescribeChapter(form, topic, next_lesson);
+    form.DrawnArea(form.view.theme.spacing.medium);
+    form.Note(_("The core lessons cover §5 of the Raft paper."));
 }
 
 void DescribePractice(Form& form) {
@@ -507,12 +501,9 @@ void DescribeHelpAndTools(Form& form) {
 
 void DescribeStartPage(Form& form) {
     const View& view = form.view;
-    // A fixed margin, so that nothing moves when a fold opens.
-    const float scale = view.theme.scale;
-    form.DrawnArea(Clamp((form.room().y - 440 * scale) * 0.3F, 0.0F, 120 * scale));
+    form.DrawnArea(view.theme.spacing.small);
     DescribeIntroduction(form);
     if (DescribeSearch(form, view.ViewState<StartPage>().query)) return;
-    // Everything else is folded, so that it does not compete with the three main choices.
     DescribeLessons(form);
     DescribePractice(form);
     DescribeHelpAndTools(form);
@@ -528,6 +519,24 @@ MsgId DemoHint(const View& view, bool is_live) {
                        : _("Paused. Tap a server or a link.");
     return is_live ? _("This cluster is live. Click a server, or drag across a link to cut it.")
                    : _("Paused. Click a server, or drag across a link to cut it.");
+}
+
+// Draws the cluster, and beside it the logs on a card with a title and empty slots.
+void DrawDemoPicture(View view, const Rect& area, Color card_fill) {
+    const float scale = view.theme.scale;
+    // The logs need room for their names and one entry, also on a phone.
+    const float width = std::min(std::max(area.width() * 0.3F, 150 * scale), area.width() / 2);
+    const float half_height = std::min(140 * scale, area.height() / 2);
+    const Rect card{{area.max.x - width, area.center().y - half_height},
+                    {area.max.x, area.center().y + half_height}};
+    DrawRing(view, {area.min, {card.min.x, area.max.y}});
+    WindowCanvas(view).FillRect(card, view.theme.corner_radius_large, card_fill);
+    view.style.log_background = card_fill;
+    view.style.titled_log_area = card.Inset(view.theme.spacing.tight);
+    view.style.stretches_entries = false;
+    // The cluster has the terms, and a phone needs their room for the command.
+    view.style.parts &= ~(1U << static_cast<unsigned>(raft::sim::ScreenPart::kTerms));
+    DrawLogs(view, view.style.titled_log_area);
 }
 
 // Draws `AppState::start_page_demo` with its caption. It takes the sandbox's gestures, and a digit
@@ -567,14 +576,9 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
                          ui,
                          intents};
     const float margin = std::min(area.width(), area.height()) * 0.03F;
-    Rect ring_area{area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}};
-    Rect logs_area = ring_area;
-    // The logs need room for their names and one entry, also on a phone.
-    ring_area.max.x = logs_area.min.x =
-        ring_area.max.x -
-        std::min(std::max(area.width() * 0.3F, 150 * theme.scale), area.width() / 2);
-    DrawRing(demo_view, ring_area);
-    DrawLogs(demo_view, logs_area);
+    DrawDemoPicture(demo_view,
+                    {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}},
+                    theme.panel_fill);
     DrawCaption(demo_view, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption_height}});
     EndPanel();
     demo_view.ViewState<LessonLayout>().illustration_area = area;
@@ -610,7 +614,7 @@ void DrawStartPage(const View& view, const Rect& area) {
     } else if (area.width() < area.height() || IsPhoneWidth(area.width(), theme.scale)) {
         // Search results need the space that an on-screen keyboard leaves.
         const bool demo_fits = area.height() > 560 * theme.scale && page.query.empty();
-        demo_area.max.y = list_area.min.y = area.min.y + (demo_fits ? area.height() * 0.47F : 0);
+        demo_area.max.y = list_area.min.y = area.min.y + (demo_fits ? area.height() * 0.43F : 0);
     } else {
         const float width = Clamp(580 * theme.scale, area.width() * 0.4F, area.width() * 0.55F);
         demo_area.max.x = list_area.min.x = area.max.x - width;

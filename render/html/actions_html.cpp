@@ -97,6 +97,7 @@ void WritePlaybackButtons(const View& view, HtmlWriter& html) {
     for (const Action action :
          {Action::kStep, Action::kBack, Action::kSmallStep, Action::kSmallBack, Action::kUndo})
         button(action, SpecOf(action).title);
+    if (!view.InLesson()) button(Action::kRestart, SpecOf(Action::kRestart).title);
     if (!view.ShowsPageText()) button(Action::kCaption, CaptionSwitchLabel(view.ui));
     html.Close();
 }

@@ -94,11 +94,6 @@ void DescribeRule(Form& form, const RuleSpec& rule, const RuleBox& box) {
     const View& view = form.view;
     std::optional<raft::explain::Rule>& open_rule = view.ViewState<RulesPageState>().open_rule;
     const std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);
-    if (view.ui.requested_rule_id == rule.id) {
-        view.ui.requested_rule_id.clear();
-        open_rule = rule.rule;
-        form.ScrollHere();
-    }
     const bool is_open = open_rule == rule.rule;
     const std::string number =
         *rule.step_number == '\0' ? "" : rule.step_number + std::string(". ");

@@ -1,11 +1,11 @@
-// The action bar: the main actions, labeled with the server they apply to, and the options.
-// Also the list of membership changes that are waiting, and the suggestion of what to try next.
+// The action bar: the main actions, labeled with the server they apply to.
+// Also the membership change that is waiting, and the suggestion of what to try next.
 #include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
-#include <vector>
 
 #include "raft/course/help/suggestion.h"
 #include "raft/explain/facts/fact_log.h"
@@ -20,43 +20,57 @@ namespace render::views {
 namespace {
 
 // Sizes in unscaled pixels.
-constexpr float kActionButtonHeight = 42;
 constexpr float kActionGap = 6;
-constexpr float kOneRowWidth = 480;  // A narrower bar has two rows.
-constexpr float kActionBarWidthMax = 860;
+constexpr float kOneRowWidth = 700;  // A narrower bar has two rows.
+constexpr float kActionBarWidthMax = 900;
 
 struct ActionButton {
     Action action{};
     const char* id = "";
     MsgId label{};
+    MsgId label_with_server{};  // Empty if the action applies to no server.
 };
 
-// All buttons are always there, so that no action moves another one under the pointer.
+// Each button has a fixed place, so that no action moves another one under the pointer.
 constexpr std::array<ActionButton, 8> kActionButtons{{
-    {Action::kPropose, "###propose", _("Write", "action bar")},
-    {Action::kCrash, "###crash", _("Crash", "action bar")},
-    {Action::kRestartServer, "###restart-server", _("Restart", "action bar")},
-    {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar")},
+    {Action::kPropose, "###propose", _("Write", "action bar"),
+     _("Write to {server}", "action bar")},
+    {Action::kRead, "###read", _("Read", "action bar"), _("Read from {server}", "action bar")},
+    {Action::kCrash, "###crash", _("Crash", "action bar"), _("Crash {server}", "action bar")},
+    {Action::kRestartServer, "###restart-server", _("Restart", "action bar"),
+     _("Restart {server}", "action bar")},
+    {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar"),
+     _("Snapshot {server}", "action bar")},
+    {Action::kMembers, "###members", _("Members…", "action bar")},
     {Action::kPartition, "###partition", _("Partition…", "action bar")},
     {Action::kHeal, "###heal", _("Heal", "action bar")},
-    {Action::kMembers, "###members", _("Members…", "action bar")},
-    {Action::kOptions, "###options", _("Options…")},
 }};
 
 std::size_t ActionBarRowCount(const Theme& theme, float width) {
     return width < kOneRowWidth * theme.scale ? 2 : 1;
 }
 
-// Returns the button's second line, such as "to S1"; empty if it has none.
-std::string TargetText(const View& view, Action action, std::optional<raft::NodeId> target) {
-    if (!target) {
-        if (action != Action::kPropose) return {};
-        return view.Say(view.cluster.options().clients_retry ? _("with retries")
-                                                             : _("after election"));
-    }
-    std::string server = view.translator.Server(*target);
-    if (action != Action::kPropose) return server;
-    return view.translator.Say(_("to {server}", "action bar"), {{"server", server}});
+// Returns the height in unscaled pixels. A phone's buttons must be large enough for a finger.
+float ActionButtonHeight(const Theme& theme) {
+    return IsPhoneWidth(WindowSize().x, theme.scale) ? 42 : 32;
+}
+
+std::string ActionLabel(const View& view, const ActionButton& button) {
+    const auto target = TargetOf(view, button.action);
+    if (!target || !DisabledReason(view, SpecOf(button.action)).empty())
+        return view.Say(button.label);
+    return view.translator.Say(button.label_with_server,
+                               {{"server", view.translator.Server(*target)}});
+}
+
+// Returns the width that `button` would like, whichever server it names.
+float PreferredWidth(const View& view, const ActionButton& button) {
+    const std::string label =
+        button.label_with_server.empty()
+            ? view.Say(button.label)
+            : view.translator.Say(button.label_with_server,
+                                  {{"server", view.translator.Server(NodeAt(0))}});
+    return ButtonLabelWidth(view, label) + view.theme.spacing.huge;
 }
 
 // Draws one centered line, in a smaller font if it is wider than `width`.
@@ -93,19 +107,12 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     }
     canvas.StrokeRect(box, theme.corner_radius,
                       {primary ? theme.accent : theme.border, theme.thin_stroke});
-
-    const auto target = TargetOf(view, button.action);
-    const std::string target_text = TargetText(view, button.action, target);
-    const Color secondary_color =
-        primary ? theme.text_on_accent : theme.text_muted.WithAlpha(enabled ? 1 : 0.7F);
-    const float width = box.width() - theme.spacing.small;
-    const Vec2 half_line{0, target_text.empty() ? 0 : 8 * theme.scale};
-    DrawFitted(canvas, box.center() - half_line, view.Say(button.label),
-               {enabled && !primary ? theme.text : secondary_color, theme.font_size.large,
-                FontKind::kSemiBold, Align::kCenter},
-               width);
-    DrawFitted(canvas, box.center() + half_line * 1.2F, target_text,
-               {secondary_color, theme.font_size.small, FontKind::kRegular, Align::kCenter}, width);
+    const Color color = primary   ? theme.text_on_accent
+                        : enabled ? theme.text
+                                  : theme.text_muted.WithAlpha(0.7F);
+    DrawFitted(canvas, box.center(), ActionLabel(view, button),
+               {color, theme.font_size.small, FontKind::kSemiBold, Align::kCenter},
+               box.width() - theme.spacing.tight);
 
     std::optional<MenuPage> page;  // Of the menu that the button opens.
     if (button.action == Action::kPartition) page = MenuPage::kPartition;
@@ -113,7 +120,8 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const bool closes_menu =
         page && page == view.ViewState<ClusterMenuRequest>().page_closed_by_current_click;
     // A double click on Crash must not crash the next server too. Requests can be repeated.
-    const bool is_slip = IsRepeatedClick() && !page && button.action != Action::kPropose;
+    const bool is_slip = IsRepeatedClick() && !page && button.action != Action::kPropose &&
+                         button.action != Action::kRead;
     if (clicked && !closes_menu && !is_slip) Perform(view, spec);
 }
 
@@ -154,17 +162,12 @@ const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& vie
     return cache.suggestion;
 }
 
-void Follow(const View& view, const raft::course::Suggestion& suggestion) {
-    view.Do(suggestion.command);
-    view.PostIntent(Play{});
-}
-
-}  // namespace
-
 std::string TryNextText(const View& view, const raft::course::Suggestion& suggestion) {
     return view.translator.Say(_("Try next: {step}"),
                                {{"step", view.translator.Say(suggestion.label)}});
 }
+
+}  // namespace
 
 void DrawSuggestion(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
@@ -172,33 +175,42 @@ void DrawSuggestion(const View& view, const Rect& rect) {
     if (const auto& suggestion = CurrentSuggestion(view)) {
         ImguiCanvas canvas = WindowCanvas(view);
         const std::string label = TryNextText(view, *suggestion);
-        const TextStyle style{theme.accent, theme.font_size.body, FontKind::kSemiBold,
-                              Align::kCenter};
-        const float height = rect.height() - theme.spacing.tight;
-        const float width = std::min(canvas.MeasureText(label, style).x + height,
-                                     rect.width() - height - theme.spacing.small);
-        const Vec2 corner{rect.center().x - (width + height) / 2, rect.min.y};
-        const Rect box{corner, corner + Vec2{width, height}};
+        const TextStyle style =
+            FittedStyle(canvas, label, {theme.accent, theme.font_size.body, FontKind::kSemiBold},
+                        rect.width() - theme.spacing.large, 1);
+        const Vec2 at = rect.center() - Vec2{canvas.MeasureText(label, style).x / 2, 0};
         // The second click of a double click would take the step after this one.
-        if (InvisibleButtonAt("###try-next", box) && !IsRepeatedClick()) Follow(view, *suggestion);
-        FramedRect(canvas, box.Inset(theme.thin_stroke), height / 2,
-                   ImGui::IsItemHovered() ? theme.hover_fill : theme.button_fill,
-                   {theme.accent_border, theme.thin_stroke});
-        DrawFitted(canvas, box.center(), label, style, width - theme.spacing.medium);
-        if (IconButton(view, "###no-suggestions", Icon::kCross,
-                       {{box.max.x, box.min.y}, box.max + Vec2{height, 0}}, {.borderless = true})) {
-            view.ui.shows_suggestions = false;
-            view.ui.toast_text = view.Say(_("Suggestions are off. Settings turns them on again."));
-        }
-        TooltipForLastItem(view, view.Say(_("Turn suggestions off")));
+        if (TextLink(view, "###try-next", label, at, style).clicked && !IsRepeatedClick())
+            view.Do(suggestion->command);
     }
     EndPanel();
 }
 
+void DrawWaitingChange(const View& view, const Rect& row) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const auto changes = view.cluster.waiting_changes();
+    TextStyle style{theme.text, row.height(), FontKind::kSemiBold};
+    std::string text = WaitingText(view, *changes.back().waiting_change);
+    if (changes.size() > 1) text += " (+" + std::to_string(changes.size() - 1) + ")";
+    const MsgId reason = WhyChangeWaits(view.cluster);
+    const std::string with_reason = text + " · " + view.Say(reason);
+    const float links_width = 160 * theme.scale;  // This row's Cancel, and the caption's switch.
+    if (!reason.empty() && canvas.MeasureText(with_reason, style).x + links_width <= row.width())
+        text = with_reason;
+    Vec2 at{row.min.x, row.center().y};
+    canvas.Text(at, text, style);
+    at.x += canvas.MeasureText(text, style).x + theme.spacing.medium;
+    style.color = theme.accent;
+    if (TextLink(view, "###cancel-change", view.Say(_("Cancel")), at, style).clicked &&
+        !IsRepeatedClick())
+        view.Do(raft::sim::Cancel{changes.back().id});
+}
+
 float ActionBarHeight(const View& view, float width) {
-    if (view.cluster.is_read_only()) return 0;
+    if (view.cluster.is_read_only() || !view.shows_controls) return 0;
     const auto rows = static_cast<float>(ActionBarRowCount(view.theme, width));
-    return (rows * (kActionButtonHeight + kActionGap) + kActionGap) * view.theme.scale;
+    return (rows * (ActionButtonHeight(view.theme) + kActionGap) + kActionGap) * view.theme.scale;
 }
 
 void DrawActionBar(const View& view, const Rect& rect) {
@@ -209,15 +221,20 @@ void DrawActionBar(const View& view, const Rect& rect) {
     const float width = std::min(rect.width() - gap, kActionBarWidthMax * theme.scale);
     const std::size_t row_count = ActionBarRowCount(theme, rect.width());
     const std::size_t column_count = kActionButtons.size() / row_count;
-    const Vec2 pitch{width / static_cast<float>(column_count),
-                     kActionButtonHeight * theme.scale + gap};
-    for (std::size_t i = 0; i < kActionButtons.size() && view.shows_controls; ++i) {
-        const std::size_t row = i / column_count;
-        const Vec2 at{
-            rect.center().x - (width - gap) / 2 + pitch.x * static_cast<float>(i % column_count),
-            rect.min.y + gap + pitch.y * static_cast<float>(row)};
-        DrawActionButton(view, canvas, kActionButtons[i], {at, at + pitch - Vec2{gap, gap}},
-                         rect.max.y);
+    const float height = ActionButtonHeight(theme) * theme.scale;
+    Vec2 at = rect.min + Vec2{gap, gap};
+    for (std::size_t row = 0; row < row_count; ++row) {
+        const auto buttons = std::span(kActionButtons).subspan(row * column_count, column_count);
+        float preferred_width = 0;
+        for (const ActionButton& button : buttons) preferred_width += PreferredWidth(view, button);
+        for (const ActionButton& button : buttons) {
+            const float pitch = PreferredWidth(view, button) * width / preferred_width;
+            if (button.action != Action::kHeal || view.cluster.network().has_cuts())
+                DrawActionButton(view, canvas, button, {at, at + Vec2{pitch - gap, height}},
+                                 rect.max.y);
+            at.x += pitch;
+        }
+        at = {rect.min.x + gap, at.y + height + gap};
     }
     EndPanel();
     if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
@@ -229,16 +246,16 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
     const auto write = [&](const ActionButton& button) {
         if (button.action == Action::kPartition || button.action == Action::kMembers) return;
         const MsgId reason = DisabledReason(view, SpecOf(button.action));
-        const std::string target = TargetText(view, button.action, TargetOf(view, button.action));
         if (html.Button(
-                button.id, view.Say(button.label) + (target.empty() ? "" : " " + target),
+                button.id, ActionLabel(view, button),
                 {{"aria-disabled", reason.empty() ? "" : "true"}, {"title", view.Say(reason)}}))
             Perform(view, button.action);
     };
     for (const ActionButton& button : kActionButtons) write(button);
+    if (html.Button("options", view.Say(_("Options…")))) Perform(view, Action::kOptions);
     if (view.ui.layout.suggestion.height() > 0 && CurrentSuggestion(view)) {
         const raft::course::Suggestion& suggestion = *CurrentSuggestion(view);
-        if (html.Button("try-next", TryNextText(view, suggestion))) Follow(view, suggestion);
+        if (html.Button("try-next", TryNextText(view, suggestion))) view.Do(suggestion.command);
     }
     for (const auto& waiting : view.cluster.waiting_changes()) {
         html.Add("p", WaitingText(view, *waiting.waiting_change));
@@ -246,49 +263,6 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
             view.Do(raft::sim::Cancel{waiting.id});
     }
     html.Close();
-}
-
-void DrawWaitingChanges(const View& view, const Rect& stage) {
-    // More than two lines would cover a server.
-    constexpr std::size_t kRowsMax = 2;
-    const auto changes = view.cluster.waiting_changes();
-    if (changes.empty()) return;
-    const Theme& theme = view.theme;
-    const float pad = theme.spacing.small;
-    const float row_height = 26 * theme.scale;
-    const TextStyle style{theme.text, theme.font_size.small, FontKind::kSemiBold};
-    const auto shown = changes.last(std::min(changes.size(), kRowsMax));
-    std::vector<std::string> texts;
-    for (const auto& waiting : shown) texts.push_back(WaitingText(view, *waiting.waiting_change));
-    if (changes.size() > kRowsMax)
-        texts.front() += " (+" + std::to_string(changes.size() - kRowsMax) + ")";
-    // On a phone the reason does not fit beside the top server, so only the caption gives it.
-    const bool has_note = shown.size() == 1 && !IsPhoneWidth(stage.width(), theme.scale);
-    const std::string note = has_note ? view.Say(WhyChangeWaits(view.cluster)) : "";
-    float width = has_note ? 270 * theme.scale : 0;
-    for (const std::string& text : texts)
-        width = std::max(width, WindowCanvas(view).MeasureText(text, style).x + row_height);
-    const float note_height =
-        has_note ? WrappedHeight(view, note, FontKind::kRegular, style.size, width) + pad : 0;
-    Vec2 at = stage.min + Vec2{2 * pad, 0};
-    const Rect box{at - Vec2{pad, 0},
-                   at + Vec2{width, row_height * static_cast<float>(shown.size()) + note_height}};
-    BeginPanel("###waiting-changes", box, Color{0, 0, 0, 0});
-    ImguiCanvas canvas = WindowCanvas(view);
-    FramedRect(canvas, box.Inset(theme.thin_stroke), theme.corner_radius, theme.panel_fill,
-               {theme.accent, theme.thin_stroke});
-    for (std::size_t i = 0; i < shown.size(); ++i) {
-        canvas.Text(at + Vec2{0, row_height / 2}, texts[i], style);
-        const Rect button{{box.max.x - row_height, at.y}, {box.max.x, at.y + row_height}};
-        const std::string id = "###cancel-" + std::to_string(shown[i].id);
-        if (IconButton(view, id.c_str(), Icon::kCross, button, {.borderless = true}) &&
-            !IsRepeatedClick())
-            view.Do(raft::sim::Cancel{shown[i].id});
-        TooltipForLastItem(view, view.Say(_("Cancel this change")));
-        at.y += row_height;
-    }
-    DrawWrappedText(view, at, note, FontKind::kRegular, style.size, theme.text_muted, width);
-    EndPanel();
 }
 
 }  // namespace render::views

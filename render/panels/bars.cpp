@@ -47,6 +47,10 @@ bool ShowsLesson(const View& view) {
     return view.ui.page == Page::kSession && view.InLesson();
 }
 
+MsgId PlayLabel(const View& view) {
+    return view.app_state.playing ? _("Pause") : _("Play");
+}
+
 // A colored label in the top bar.
 struct StatusPill {
     const char* id = "";
@@ -56,7 +60,7 @@ struct StatusPill {
     Tone tone = Tone::kBad;
     std::optional<raft::Property> property{};       // A click opens the evidence for this property,
     std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal,
-    bool opens_options = false;                     // or the options of the protocol.
+    bool opens_options = false;                     // or the options.
 };
 
 // A bug can make a server lead a term without an election, which the safety monitor does not
@@ -205,14 +209,15 @@ std::vector<StatusPill> StatusPills(const View& view) {
     if (shows_run && !view.cluster.is_read_only()) {
         const ProtocolLabel& label = CurrentProtocolLabel(view);
         const std::string text = view.translator.Say(label.text);
-        pills.push_back({.id = "###protocol",
-                         .text = text,
-                         .short_text = view.translator.Say(label.short_text),
-                         .tooltip = view.translator.Say(
-                             _("The Raft that runs here: {protocol}. Click to change it."),
-                             {{"protocol", text}}),
-                         .tone = Tone::kPlain,
-                         .opens_options = true});
+        pills.push_back(
+            {.id = "###protocol",
+             .text = view.translator.Say(_("Options: {protocol}"), {{"protocol", text}}),
+             .short_text = view.translator.Say(label.short_text),
+             .tooltip =
+                 view.translator.Say(_("The Raft that runs here: {protocol}. Click to change it."),
+                                     {{"protocol", text}}),
+             .tone = Tone::kPlain,
+             .opens_options = true});
     }
     return pills;
 }
@@ -247,7 +252,7 @@ Action CurrentSection(const View& view) {
     if (page == Page::kScenarios) return Action::kScenarios;
     if (page != Page::kSession) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
     if (kind == RunKind::kCounterexample) return Action::kTools;
-    if (RecordsAnswers(kind)) return Action::kCourse;
+    if (RecordsAnswers(kind) || kind == RunKind::kLecture) return Action::kCourse;
     return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
 }
 
@@ -455,23 +460,16 @@ class TopBar {
             DrawAtRight(
                 {.id = "###qr-code", .action = Action::kQrCode, .label = view_.Say(_("QR code"))});
         if (with_time) DrawRulesSwitch();
-        const auto button = [&](const char* id, Icon icon, Action action) {
-            const Rect box =
-                Right(rect_.height() - theme_.spacing.small).Inset(theme_.spacing.hairline);
-            if (IconButton(view_, id, icon, box, {.borderless = true})) Perform(view_, action);
-            ActionTooltip(view_, action);
-        };
-        // Unlike the other icons, those of the small steps are not known from media players.
-        const auto small_button = [&](const char* id, Icon icon, Action action) {
-            if (!view_.shows_controls) return;
-            if (rect_.width() < 900 * theme_.scale) return button(id, icon, action);
-            DrawAtRight({id, action});
-        };
-        small_button("###small-step", Icon::kCaretRight, Action::kSmallStep);
-        button("###step", Icon::kStep, Action::kStep);
-        button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
-        button("###back", Icon::kBack, Action::kBack);
-        small_button("###small-back", Icon::kCaretLeft, Action::kSmallBack);
+        if (view_.shows_controls) {
+            DrawAtRight({"###small-step", Action::kSmallStep});
+            DrawAtRight({.id = "###step", .action = Action::kStep, .label = view_.Say(_("Step"))});
+            const TopBarButton play{
+                .id = "###play", .action = Action::kPlay, .label = view_.Say(PlayLabel(view_))};
+            DrawButton(play, Right(Measure(view_.Say(_("Pause"))) + 2 * padding_));
+            DrawAtRight({.id = "###back",
+                         .action = Action::kBack,
+                         .label = view_.Say(_("Back", "playback"))});
+        }
         // A warning beside the two usual pills needs the room of the clock.
         if (!with_time || StatusPills(view_).size() > 2) return;
         const Rect box = Right(104 * theme_.scale);
@@ -525,7 +523,6 @@ class TopBar {
             if (pill.overdue_goal) {
                 OpenWhyNot(view_, *pill.overdue_goal);
             } else if (pill.opens_options) {
-                view_.ViewState<ClusterMenuRequest>().options_tab = MenuPage::kProtocolOptions;
                 if (should_open) ui.Open(Dialog::kOptions);
             } else if (!pill.property) {
                 ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
@@ -623,10 +620,10 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
                 navigation.actions.push_back(button.action);
         }
     }
-    std::vector<TopMenuGroup> groups{
-        navigation,
-        {{kRestart, kRedo, kPresent, kLegend, kPalette, kHelp, kSettings}},
-        {{kRecentWork, kOpen, kSave, kShare}}};
+    std::vector<TopMenuGroup> groups{navigation,
+                                     {{kRestart, kUndo, kRedo, kSmallBack, kBranches, kOptions}},
+                                     {{kPresent, kCaption, kLegend, kPalette, kHelp, kSettings}},
+                                     {{kRecentWork, kOpen, kSave, kShare}}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif
@@ -709,84 +706,74 @@ class PlaybackRow {
         : view_(view),
           canvas_(WindowCanvas(view)),
           free_area_(rect),
-          shows_labels_(rect.width() >= 1000 * view.theme.scale) {}
+          is_wide_(rect.width() >= 800 * view.theme.scale) {}
 
     // Draws the buttons that move through time, and the clock, at the left end.
     void DrawPlayback() {
-        const bool playing = view_.app_state.playing;
-        Button("###small-back", Action::kSmallBack, Icon::kCaretLeft, _("Small step back"));
-        Button("###back", Action::kBack, Icon::kBack, _("Back", "playback"));
-        Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
-               playing ? _("Pause") : _("Play"));
-        Button("###step", Action::kStep, Icon::kStep, _("Step"));
-        Button("###small-step", Action::kSmallStep, Icon::kCaretRight, _("Small step"));
+        Button("###back", Action::kBack, _("Back", "playback"));
+        Button("###play", Action::kPlay, PlayLabel(view_));
+        Button("###step", Action::kStep, _("Step"));
+        const Rect box = Slot(free_area_.min.x, LinkWidth(Action::kSmallStep));
+        free_area_.min.x = box.max.x;
+        Link("###small-step", Action::kSmallStep, box);
         DrawClock();
     }
 
-    // Draws Undo and History at the right end, and the timeline in the space that remains.
+    // Draws the links at the right end, and the timeline in the space that remains. The main menu
+    // has these actions too.
     void DrawHistory() {
-        const bool shows_labels = free_area_.width() >= 400 * theme_.scale;
-        Link("###branches", Action::kBranches, Icon::kBranch,
-             shows_labels ? _("History") : MsgId());
-        Link("###undo", Action::kUndo, Icon::kUndo, shows_labels ? _("Undo") : MsgId());
+        const auto link = [&](const char* id, Action action) {
+            const float width = LinkWidth(action);
+            if (free_area_.width() - width < kTimelineWidthMin * theme_.scale) return;
+            free_area_.max.x -= width;
+            Link(id, action, Slot(free_area_.max.x, width));
+        };
+        link("###start-over", Action::kRestart);
+        link("###undo", Action::kUndo);
+        link("###branches", Action::kBranches);
         DrawTimelineStrip(view_, {free_area_.min, free_area_.max - Vec2{theme_.spacing.medium, 0}});
     }
 
   private:
+    static constexpr float kTimelineWidthMin = 120;
+
     [[nodiscard]] Rect Slot(float left, float width) const {
         const float half =
-            std::min(22 * theme_.scale, free_area_.height() / 2 - theme_.spacing.tight);
+            std::min(20 * theme_.scale, free_area_.height() / 2 - theme_.spacing.tight);
         return {{left, free_area_.center().y - half}, {left + width, free_area_.center().y + half}};
     }
 
-    // Draws an icon and a label, centered together in `box`.
-    void DrawLabel(const Rect& box, Icon icon, const MsgId& label, const TextStyle& style) {
-        const char* const text = label.empty() ? "" : view_.Say(label);
-        const float icon_size = 15 * theme_.scale;
-        const float label_width =
-            label.empty() ? 0 : theme_.spacing.small * 0.75F + canvas_.MeasureText(text, style).x;
-        const Vec2 at{box.center().x - label_width / 2, box.center().y};
-        DrawIcon(canvas_, icon, at, icon_size, style.color);
-        canvas_.Text(at + Vec2{icon_size / 2 + theme_.spacing.small * 0.75F, 0}, text, style);
+    [[nodiscard]] float LinkWidth(Action action) const {
+        return ButtonLabelWidth(view_, view_.Say(SpecOf(action).title)) +
+               (is_wide_ ? theme_.spacing.huge : theme_.spacing.medium);
     }
 
-    void Button(const char* id, Action action, Icon icon, const MsgId& label) {
-        const bool is_small = action == Action::kSmallStep || action == Action::kSmallBack;
-        TextStyle style{theme_.text, is_small ? theme_.font_size.small : theme_.font_size.large,
-                        FontKind::kSemiBold};
-        float width = (is_small ? 32.0F : 44.0F) * theme_.scale;
-        // The large buttons have one width, so that nothing moves when Play becomes Pause.
-        if (shows_labels_) {
-            width += is_small
-                         ? canvas_.MeasureText(view_.Say(label), style).x + theme_.spacing.tight
-                         : 40 * theme_.scale;
-        }
+    // The buttons have one width, so that nothing moves when Play becomes Pause.
+    void Button(const char* id, Action action, const MsgId& label) {
+        const float width = (is_wide_ ? 80.0F : 52.0F) * theme_.scale;
         const Rect box = Slot(free_area_.min.x, width);
         free_area_.min.x = box.max.x + theme_.spacing.small * 0.75F;
         // In a drawing, Step only turns the pages of a narration. A dimmed button still takes
         // clicks, so that it can show the reason.
         const bool has_pages = view_.app_state.narration.state != Narration::State::kInactive;
-        const bool is_step = action == Action::kStep || action == Action::kSmallStep;
-        const bool is_dimmed =
-            view_.cluster.is_draw_only() && (action == Action::kPlay || (is_step && !has_pages));
+        const bool is_dimmed = view_.cluster.is_draw_only() &&
+                               (action == Action::kPlay || (action == Action::kStep && !has_pages));
         const bool primary = action == Action::kPlay && !is_dimmed;
-        style.color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
-                      : primary ? theme_.text_on_accent
-                                : theme_.text;
+        const Color color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
+                            : primary ? theme_.text_on_accent
+                                      : theme_.text;
         if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
         ActionTooltip(view_, action);
-        DrawLabel(box, icon, shows_labels_ ? label : MsgId(), style);
+        canvas_.Text(box.center(), view_.Say(label),
+                     {color, theme_.font_size.body, FontKind::kSemiBold, Align::kCenter});
     }
 
-    // Draws a borderless button at the right end. Clicking a disabled one shows the reason.
-    void Link(const char* id, Action action, Icon icon, const MsgId& label) {
-        TextStyle style{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
-        const float width = 38 * theme_.scale +
-                            (label.empty() ? 0 : canvas_.MeasureText(view_.Say(label), style).x);
-        const Rect box = Slot(free_area_.max.x - width, width);
-        free_area_.max.x = box.min.x;
+    // Draws a borderless button. Clicking a disabled one shows the reason.
+    void Link(const char* id, Action action, const Rect& box) {
         const bool on = IsOn(view_.ui, action);
-        if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}))
+        // The first click of a double click may have closed a menu that lay over Start over.
+        const bool is_slip = action == Action::kRestart && IsRepeatedClick();
+        if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}) && !is_slip)
             Perform(view_, action);
         if (action == Action::kUndo && !view_.app_state.undo_text.empty() &&
             ImGui::IsItemHovered()) {
@@ -798,11 +785,10 @@ class PlaybackRow {
         } else {
             ActionTooltip(view_, action);
         }
-        if (on) style.color = theme_.accent;
-        if (!DisabledReason(view_, SpecOf(action)).empty()) {
-            style.color = theme_.text_muted.WithAlpha(0.55F);
-        }
-        DrawLabel(box, icon, label, style);
+        Color color = on ? theme_.accent : theme_.text_muted;
+        if (!DisabledReason(view_, SpecOf(action)).empty()) color = color.WithAlpha(0.55F);
+        canvas_.Text(box.center(), view_.Say(SpecOf(action).title),
+                     {color, theme_.font_size.small, FontKind::kSemiBold, Align::kCenter});
     }
 
     // Draws the time above the speed control.
@@ -811,7 +797,7 @@ class PlaybackRow {
                               Clamp(free_area_.width(), 60 * theme_.scale, 112 * theme_.scale));
         free_area_.min.x = box.max.x + theme_.spacing.medium;
         const float middle = box.center().y;
-        TextStyle style{theme_.text, theme_.font_size.clock, FontKind::kMono};
+        TextStyle style{theme_.text, theme_.font_size.large, FontKind::kMono};
         const std::string time = TimeText(view_.cluster.now());
         const float available = box.width() - theme_.spacing.small;
         style.size *= std::min(available / canvas_.MeasureText(time, style).x, 1.0F);
@@ -823,7 +809,7 @@ class PlaybackRow {
     const Theme& theme_ = view_.theme;
     ImguiCanvas canvas_;
     Rect free_area_;
-    const bool shows_labels_;
+    const bool is_wide_;
 };
 
 }  // namespace

@@ -361,12 +361,18 @@ void DrawSentenceAndDetails(const View& view, const Rect& box) {
     DrawDetails(view, {{box.min.x, middle}, box.max}, std::max(0.68F * size, sizes.small));
 }
 
-// Draws the elapsed time at the left end of `row`, and the caption's switch at its right end.
+// Draws a waiting change or the elapsed time at the left end of `row`, and the caption's switch at
+// its right end.
 void DrawCaptionFooter(const View& view, const Rect& row) {
     ImguiCanvas canvas = WindowCanvas(view);
     const TextStyle style{view.theme.text_muted, row.height(), FontKind::kSemiBold};
-    canvas.Text({row.min.x, row.center().y}, ElapsedText(view), style);
-    if (!view.shows_controls) return;
+    if (view.shows_controls && !view.cluster.waiting_changes().empty()) {
+        DrawWaitingChange(view, row);
+    } else {
+        canvas.Text({row.min.x, row.center().y}, ElapsedText(view), style);
+    }
+    // Hiding the caption is for a class, so outside Present mode only the menu offers it.
+    if (!view.shows_controls || (view.ui.caption_open && !view.ui.in_present_mode)) return;
     const char* const label = view.Say(CaptionSwitchLabel(view.ui));
     const Vec2 at{row.max.x - canvas.MeasureText(label, style).x, row.center().y};
     if (TextLink(view, "###caption-switch", label, at, {view.theme.accent, style.size, style.font})

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,7 +30,7 @@ void DrawSaveFailure(const View& view, Vec2 screen);
 // badges.
 [[nodiscard]] std::string TopBarTitle(const View& view);
 [[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
-// Draws Play, both sizes of Back and Step, the time, the speed, Undo, the timeline and History.
+// Draws the buttons that move through time, the clock, the timeline, Undo and Start over.
 void DrawTransportBar(const View& view, const Rect& rect);
 void DrawTopMenu(const View& view, Vec2 screen);  // The main menu, Tools or Share.
 void DrawSpeedMenu(const View& view, Vec2 screen);
@@ -50,9 +51,10 @@ void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros&
 void DrawActionBar(const View& view, const Rect& rect);
 // Draws the row that suggests what to try next, which is empty while there is no suggestion.
 void DrawSuggestion(const View& view, const Rect& rect);
+// Names the latest membership change that waits, in one line of the current window, with a link
+// that cancels it. REQUIRES: a change is waiting.
+void DrawWaitingChange(const View& view, const Rect& row);
 void WriteActionBar(const View& view, HtmlWriter& html);  // Without the buttons that open menus.
-// Lists the waiting membership changes in a corner of `stage`, each with a button that cancels it.
-void DrawWaitingChanges(const View& view, const Rect& stage);
 
 // ---- The tabs ----
 
@@ -100,9 +102,9 @@ inline constexpr MsgId kHiddenStepNote = _("This step is hidden with the caption
 // A non-empty `step` replaces the description of the current state. Needs no ImGui context.
 [[nodiscard]] std::string VideoCaptionText(const View& view, const raft::LocalizedText& step = {});
 [[nodiscard]] bool CaptionIsError(const View& view);
-// Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
-// `at_top`, it goes to the top instead, away from the detail line.
-void DrawToast(const View& view, const Rect& area, bool at_top = false);
+// Draws `UiState::toast_text` until the next click or action: at the bottom of `panel`, or without
+// one at the top edge of the window. REQUIRES: `panel` does not show the cluster.
+void DrawToast(const View& view, const std::optional<Rect>& panel);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);
 

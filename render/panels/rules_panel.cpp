@@ -38,7 +38,6 @@ struct RuleRow {
     // What injected bugs do instead; `text_lines` is then struck out.
     std::vector<std::string> bug_lines{};
     std::vector<std::string> value_lines{};
-    float value_font_size = 0;
     std::string right_text{};  // Short values or the source, at the right end of the first line.
     float top = 0;             // Relative to the first row.
     float height = 0;
@@ -87,9 +86,7 @@ class RuleSheetBuilder {
         const auto rules = raft::explain::RulesOf(*trace.handler, trace.uses_pipelining);
         sheet_.indent =
             sheet_.has_deciding_rule ? theme_.font_size.large + theme_.spacing.tight : 0;
-        sheet_.indent += *rules.front().step_number != '\0' ? theme_.font_size.body * 1.4F
-                         : sheet_.has_deciding_rule         ? 0
-                                                            : theme_.font_size.body;
+        if (*rules.front().step_number != '\0') sheet_.indent += theme_.font_size.body * 1.4F;
         raft::explain::RuleSource source = trace.handler->citation;
         bool is_extension = trace.handler->is_extension;
         for (const raft::explain::RuleSpec& rule : rules) {
@@ -154,7 +151,6 @@ class RuleSheetBuilder {
         const FontSizes& type = theme_.font_size;
         const float width = width_ - sheet_.indent - theme_.spacing.tight;
         RuleRow row{.number = rule.step_number, .is_deciding = rule.rule == trace.deciding_rule};
-        row.value_font_size = row.is_deciding ? type.body : type.small;
         const FontKind font = row.is_deciding ? FontKind::kSemiBold : FontKind::kRegular;
         std::string values;
         if (const raft::explain::RuleStep* const step = trace.Find(rule.rule)) {
@@ -175,7 +171,7 @@ class RuleSheetBuilder {
             values.find('\n') == std::string::npos) {
             row.right_text = values;
         } else {
-            Wrap(row.value_lines, values, FontKind::kRegular, row.value_font_size, width);
+            Wrap(row.value_lines, values, FontKind::kRegular, type.small, width);
         }
         const float right_text_width =
             row.right_text.empty()
@@ -213,7 +209,7 @@ class RuleSheetBuilder {
         for (RuleRow& row : sheet_.rows) {
             row.height = Height(row.text_lines, theme_.font_size.body) +
                          Height(row.bug_lines, theme_.font_size.small) +
-                         Height(row.value_lines, row.value_font_size) +
+                         Height(row.value_lines, theme_.font_size.small) +
                          (row.is_deciding ? theme_.spacing.tight : 0);
             text_height += row.height;
         }
@@ -277,27 +273,26 @@ void DrawRuleRow(const View& view, Canvas& canvas, const RuleSheet& sheet, const
     if (row.is_deciding) {
         const Rect band{box.min - Vec2{theme.spacing.tight * 1.5F, 0},
                         box.max + Vec2{theme.spacing.tight, 0}};
-        canvas.FillRect(band, theme.corner_radius, theme.accent_soft);
+        canvas.FillRect(band, theme.corner_radius, theme.change_fill);
         canvas.StrokeRect(band.Inset(theme.thin_stroke / 2), theme.corner_radius,
-                          {theme.accent_border, theme.thin_stroke});
+                          {theme.change_outline, theme.thin_stroke});
     }
     const float content_height =
         kRuleLineSpacing * (static_cast<float>(row.text_lines.size()) * type.body +
                             static_cast<float>(row.bug_lines.size()) * type.small +
-                            static_cast<float>(row.value_lines.size()) * row.value_font_size);
+                            static_cast<float>(row.value_lines.size()) * type.small);
     Vec2 at{box.min.x + sheet.indent, box.center().y - content_height / 2};
     const float middle = at.y + type.body * kRuleLineSpacing / 2;
     const bool is_struck_out = !row.bug_lines.empty();
-    const bool is_dimmed = is_struck_out || (sheet.has_deciding_rule && !row.outcome.has_value());
+    const bool is_dimmed = is_struck_out || (sheet.has_deciding_rule && !row.is_deciding);
     const TextStyle text_style{is_dimmed ? theme.text_muted : theme.text, type.body,
                                row.is_deciding ? FontKind::kSemiBold : FontKind::kRegular};
     if (row.outcome.has_value()) {
         // A check mark would claim that the rule was obeyed.
         const auto [icon, color] =
             is_struck_out ? std::pair(Icon::kWarning, theme.alarm) : MarkOf(*row.outcome, theme);
-        DrawIcon(canvas, icon, {box.min.x + type.small / 2, middle}, type.small, color);
-    } else if (*row.number == '\0') {
-        canvas.Disc({box.min.x + type.small / 2, middle}, theme.spacing.hairline, theme.text_muted);
+        DrawIcon(canvas, icon, {box.min.x + type.small / 2, middle}, type.small,
+                 row.is_deciding || is_struck_out ? color : theme.text_muted);
     }
     if (*row.number != '\0') canvas.Text({at.x - type.body * 1.4F, middle}, row.number, text_style);
     if (!row.right_text.empty()) {
@@ -307,7 +302,7 @@ void DrawRuleRow(const View& view, Canvas& canvas, const RuleSheet& sheet, const
     DrawRuleLines(view, canvas, at, row.text_lines, text_style, is_struck_out);
     DrawRuleLines(view, canvas, at, row.bug_lines, {theme.alarm, type.small, FontKind::kSemiBold});
     DrawRuleLines(view, canvas, at, row.value_lines,
-                  {row.is_deciding ? theme.accent : theme.text_muted, row.value_font_size});
+                  {row.is_deciding ? theme.text : theme.text_muted, type.small});
 }
 
 // `controls_width` is as for `RuleSheetBuilder::Build`.
@@ -326,7 +321,7 @@ void DrawRuleHeader(const View& view, Canvas& canvas, const RuleSheet& sheet, co
                   {theme.text, theme.font_size.large, FontKind::kSemiBold});
     if (sheet.citation_below_title)
         DrawRuleLines(view, canvas, at, {sheet.citation}, citation_style);
-    DrawRuleLines(view, canvas, at, sheet.note_lines, {theme.accent, theme.font_size.small});
+    DrawRuleLines(view, canvas, at, sheet.note_lines, {theme.text_muted, theme.font_size.small});
 }
 
 // Draws the rows below the header. If `scroll_to_deciding` is set, scrolls the deciding step into
@@ -458,19 +453,16 @@ bool UpdateRuleTrace(const View& view, RulesPanelState& state) {
     return true;
 }
 
-// Draws the buttons in the top right corner, and returns their width.
+// Draws the links in the top right corner, and returns their width.
 float DrawRulesControls(const View& view, RulesPanelState& state, const Rect& area) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    float right = area.max.x - theme.spacing.small;
+    const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+    Vec2 at{area.max.x,
+            area.min.y + theme.spacing.small + theme.font_size.large * kRuleLineSpacing / 2};
     const auto button = [&](const char* id, const MsgId& label) {
-        const float width =
-            canvas.MeasureText(view.Say(label), {{}, theme.font_size.body, FontKind::kSemiBold}).x +
-            theme.spacing.medium;
-        const Rect box{{right - width, area.min.y + theme.spacing.tight},
-                       {right, area.min.y + theme.spacing.tight + 26 * theme.scale}};
-        right -= width + theme.spacing.tight;
-        return TextButton(view, id, view.Say(label), box);
+        at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.medium;
+        return TextLink(view, id, view.Say(label), at, style).clicked;
     };
     if (button("###all-rules", _("Change a rule")))
         view.PostIntent(ShowRules{view.cluster.options().node.bugs});
@@ -478,7 +470,7 @@ float DrawRulesControls(const View& view, RulesPanelState& state, const Rect& ar
         state.browsed_handler = nullptr;
         view.ui.needs_another_frame = true;
     }
-    return area.max.x - theme.spacing.small - right;
+    return area.max.x - at.x;
 }
 
 }  // namespace

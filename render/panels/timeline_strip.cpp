@@ -303,7 +303,9 @@ class TimelineStrip {
         PointerAreaAt("###strip", {area_.min - hit_margin, area_.max + hit_margin});
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
         if (!ImGui::IsItemActive()) return;
-        if (!ImGui::IsItemActivated() && ImGui::GetIO().MouseDelta.x == 0) return;
+        // The first click of a double click may have closed a menu that lay over the timeline.
+        const bool is_first_click = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) == 1;
+        if (!is_first_click && ImGui::GetIO().MouseDelta.x == 0) return;
         view_.PostIntent(GoToTime{Clamp<Micros>(TimeAt(ImGui::GetMousePos().x), 0, run_end_)});
     }
 

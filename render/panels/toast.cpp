@@ -54,7 +54,7 @@ std::string ToastText(const View& view) {
     return view.ui.page == Page::kSession ? view.translator.Say(view.app_state.file_mistake) : "";
 }
 
-void DrawToast(const View& view, const Rect& area, bool at_top) {
+void DrawToast(const View& view, const std::optional<Rect>& panel) {
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
     ExpireToast(view);
@@ -64,17 +64,18 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     const TextStyle style{theme.tooltip_title_text, theme.font_size.small, FontKind::kSemiBold,
                           Align::kCenter};
+    const Rect area = panel.value_or(Rect{{}, WindowSize()});
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  area.width() - 4 * theme.spacing.large);
     // The only free place on a slide is the margin above its title, left of its controls.
-    const bool is_in_margin = view.OnSlide() && area.min.y == 0;
+    const bool is_in_margin = view.OnSlide() && view.ui.page == Page::kSession;
     const float padding = style.size * (is_in_margin ? 0.12F : 0.5F);
     Vec2 half_size{0, style.size * static_cast<float>(lines.size()) / 2 + padding};
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
     const float inset = theme.spacing.small + half_size.y;
-    Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
+    Vec2 at{area.center().x, panel ? area.max.y - inset : inset};
     if (is_in_margin) at = area.min + half_size;
     if (CoversDialog(view, {at - half_size, at + half_size})) at = {WindowSize().x / 2, inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);

@@ -54,7 +54,7 @@ Theme ThemeFor(const UiState& ui, Vec2 window) {
 namespace {
 
 constexpr float kDockHeaderHeight = 38;
-constexpr float kDockButtonSize = 30;
+constexpr float kMoreCaretWidth = 14;
 constexpr const char* kMoreId = "###more-tabs";
 
 TextStyle TabStyle(const Theme& theme, bool current) {
@@ -70,7 +70,9 @@ void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
     const Theme& theme = view.theme;
     const bool current = DockView(view.ui) == kind;
     ImGui::PushID(RowOf(kind).id);
-    if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = kind;
+    // The first tab is stored as the default, with which Present mode shows the logs.
+    const bool is_default = kind == kMainTabs[0] && !view.ui.layout.is_compact;
+    if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = is_default ? ViewById("logs") : kind;
     const bool hovered = ImGui::IsItemHovered();
     // After a click, the tooltip would cover the view that it has opened.
     if (!current) TooltipForLastItem(view, view.Say(RowOf(kind).description));
@@ -94,18 +96,22 @@ void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> ta
     if (ImGui::IsItemHovered()) style.color = theme.text;
     TooltipForLastItem(view, view.Say(_("More views")));
     const float y = box.center().y;
-    if (box.width() > kDockButtonSize * theme.scale + 1) {
-        canvas.Text({box.min.x + theme.spacing.small, y}, view.Say(_("More")), style);
-    }
+    canvas.Text({box.min.x + theme.spacing.small, y}, view.Say(_("More")), style);
     DrawIcon(canvas, Icon::kCaretDown, {box.max.x - 11 * theme.scale, y}, 10 * theme.scale,
              style.color);
     if (!ImGui::BeginPopup(kMoreId)) return;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    const float width = 200 * theme.scale;
+    if (DrawMenuRow(view, {.label = view.Say(_("Enlarge this view"))}, false, width)) {
+        PutOnStage(view.ui, DockView(view.ui));
+        ImGui::CloseCurrentPopup();
+    }
+    DrawMenuSeparator(view, width);
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);
         if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
         const MenuRow row{.label = view.translator.Say(RowOf(kind).name)};
-        if (!DrawMenuRow(view, row, false, 180 * theme.scale)) continue;
+        if (!DrawMenuRow(view, row, false, width)) continue;
         view.ui.dock_view = kind;
         ImGui::CloseCurrentPopup();
     }
@@ -134,26 +140,17 @@ std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float availab
 void DrawDockTabs(const View& view, const Rect& head) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const float button_size = kDockButtonSize * theme.scale;
-    const Vec2 corner{head.max.x - theme.spacing.small - button_size,
-                      head.center().y - button_size / 2};
-    if (IconButton(view, "###to-stage", Icon::kEnlarge,
-                   {corner, corner + Vec2{button_size, button_size}}, {.borderless = true})) {
-        PutOnStage(view.ui, DockView(view.ui));
-    }
-    TooltipForLastItem(view, view.Say(_("Enlarge this view")));
     float x = head.min.x + theme.spacing.small;
     const auto take = [&](float width) {
         x += width;
         return Rect{{x - width, head.min.y}, {x, head.max.y}};
     };
-    const std::vector<ViewKind> tabs = TabsWithin(view, canvas, corner.x - button_size - x);
+    const float more_width = TabWidth(view, canvas, _("More")) + kMoreCaretWidth * theme.scale;
+    const std::vector<ViewKind> tabs = TabsWithin(view, canvas, head.max.x - more_width - x);
     for (const ViewKind tab : tabs) {
         DrawTab(view, canvas, tab, take(TabWidth(view, canvas, RowOf(tab).name)));
     }
-    const float more_tab_width = TabWidth(view, canvas, _("More")) + 14 * theme.scale;
-    DrawMoreTabs(view, canvas, tabs,
-                 take(x + more_tab_width <= corner.x ? more_tab_width : button_size));
+    DrawMoreTabs(view, canvas, tabs, take(more_width));
 }
 
 void DrawDockPanel(const View& view, const Rect& area) {
@@ -311,7 +308,6 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.logs)) DrawFunctionOf(UpperSideView(view.ui))(view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
-    DrawWaitingChanges(view, layout.main_view);
     if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
     if (IsShown(layout.caption) && NarrationHeight(view) > 0) {
         DrawNarration(view, layout.caption);
@@ -491,15 +487,16 @@ void DrawRun(const View& context, const ScreenLayout& layout, Vec2 size) {
     DrawPageControls(context);
 }
 
-// Lessons place the toast themselves.
-void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) {
+// Returns the panel for the toast, if one that does not show the cluster has room for it.
+std::optional<Rect> ToastPanel(const View& view) {
     const UiState& ui = view.ui;
-    if (ui.page != Page::kSession)
-        return DrawToast(view, {{0, TopBarHeight(screen, view.theme.scale)}, screen}, true);
-    if (view.InLesson()) return;
-    const bool in_dock =
-        IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
-    DrawToast(view, in_dock ? layout.tabbed_panel : layout.main_view, /*at_top=*/!in_dock);
+    if (ui.page != Page::kSession || view.OnSlide() || ui.slide) return std::nullopt;
+    if (view.InLesson()) {
+        const auto layout = LayOutLargeText(view);
+        return layout ? std::optional(layout->text) : std::nullopt;
+    }
+    if (!IsShown(ui.layout.tabbed_panel) || DockView(ui) == ViewById("ring")) return std::nullopt;
+    return ui.layout.tabbed_panel;
 }
 
 void DrawDialogs(const View& view, Vec2 screen) {
@@ -639,7 +636,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawDialogs(context, size);
     EndHtmlPage(context);
     DrawHoveredDefinition(context, size);
-    DrawScreenToast(context, layout, size);
+    DrawToast(context, ToastPanel(context));
     DrawSaveFailure(context, size);
     ui.keyboard_focus.EndFrame(theme);
     ui.needs_another_frame = ui.needs_another_frame || ui.requested_dialog;

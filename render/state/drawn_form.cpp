@@ -257,7 +257,7 @@ class DrawnForm final : public Form {
         const float padding = !row.is_compact          ? theme_.spacing.small
                               : view.ui.is_touch_input ? 3 * theme_.spacing.hairline
                                                        : theme_.spacing.hairline;
-        const float indent = (row.is_compact ? 18.0F : 26.0F) * theme_.scale;
+        const float indent = (row.is_compact ? 20.0F : 26.0F) * theme_.scale;
         const float width = room().x - indent - theme_.spacing.tight;
         const std::string tag = Say(row.tag);
         const Color plain_color = row.is_current ? theme_.accent : theme_.text;
@@ -283,7 +283,7 @@ class DrawnForm final : public Form {
         if (row.is_expanded) icon = *row.is_expanded ? Icon::kCaretDown : Icon::kCaretRight;
         const Ink icon_ink = icon == Icon::kCheck                             ? Ink::kGood
                              : icon == Icon::kCross || icon == Icon::kWarning ? Ink::kBad
-                             : row.is_compact                                 ? Ink::kAccent
+                             : row.is_compact && icon != Icon::kCircle        ? Ink::kAccent
                                                                               : Ink::kMuted;
         if (icon)
             DrawIcon(canvas, *icon, {box.min.x + indent / 2, y}, size * 0.75F, ColorOf(icon_ink));

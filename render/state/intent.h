@@ -297,7 +297,6 @@ struct ReconstructCluster {};
 // Opens the page of rules.
 struct ShowRules {
     raft::BugSet changed_rules{};
-    std::string rule_id{};  // The `RuleSpec::id` of the rule to scroll to and open; may be empty.
 
     [[nodiscard]] static ShowRules With(raft::Bug bug) {
         ShowRules intent;

@@ -157,11 +157,12 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
         return layout.main_view.height() >= size.y / 3;
     };
     ScreenLayout out = PlacePanels(size, options);
+    // At full width, the bar may need one row instead of two.
+    if (options.action_bar_height &&
+        options.action_bar_height(size.x) + 1 < out.action_bar.height())
+        out = PlacePanels(size, options, true);
     // A phone has no keyboard, so it needs the action bar.
     if (has_enough_stage(out) || size.x < size.y) return out;
-    // At full width, the bar may need one row instead of two.
-    if (options.action_bar_height) out = PlacePanels(size, options, true);
-    if (has_enough_stage(out)) return out;
     LayoutOptions reduced_options = options;
     reduced_options.action_bar_height = nullptr;
     reduced_options.shows_suggestion = false;
@@ -174,8 +175,10 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
     ScreenLayout out;
     Rect remaining_area{{0, 0}, size};
     out.top_bar = CutTop(remaining_area, heading_height);
+    if (options.action_bar_height)
+        out.action_bar = CutTop(remaining_area, options.action_bar_height(size.x));
     out.caption = CutBottom(remaining_area, options.narration_height > 0 ? options.narration_height
-                                            : options.shows_caption      ? size.y * 0.17F
+                                            : options.shows_caption      ? size.y * 0.16F
                                                                          : 0);
     if (options.shows_side_panels) {
         const float logs_fraction =

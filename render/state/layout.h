@@ -72,9 +72,9 @@ struct ScreenLayout {
 // action bar and the suggestion, then the caption.
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
 
-// Lays out present mode and videos: a heading `heading_height` pixels high, the stage beside the
-// logs, and a caption across the whole width. Uses only `scale`, `shows_side_panels`,
-// `has_long_logs`, `shows_caption` and `narration_height`.
+// Lays out present mode and videos: a heading `heading_height` pixels high, the action bar, the
+// stage beside the logs, and a caption across the whole width. It has no tabbed panel
+// and no suggestion.
 [[nodiscard]] ScreenLayout LayOutPresentation(Vec2 size, float heading_height,
                                               const LayoutOptions& options);
 

@@ -71,7 +71,10 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
                              page.state != Narration::State::kAnimating;
     style.names_messages = style.spreads_messages && style.Shows(ScreenPart::kTerms);
     if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
-    const bool has_logs = ui.page == Page::kSession && Shows(ui, ViewById("logs"));
+    // Where the logs are a tab, the cluster must not change with the tab.
+    const bool has_logs_tab = ui.layout.is_compact && ui.side_panels_open && !ui.slide;
+    const bool has_logs =
+        ui.page == Page::kSession && (Shows(ui, ViewById("logs")) || has_logs_tab);
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
     // A phone's logs have room for the tally of only one server.
     const auto counts = [](const raft::sim::Server& server) {

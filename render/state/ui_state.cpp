@@ -150,7 +150,6 @@ struct UiIntentHandler {
     }
     void operator()(const ShowRules& show) const {
         ui.changed_rules = show.changed_rules;
-        ui.requested_rule_id = show.rule_id;
         ui.Open(Page::kRules);
     }
     void operator()(const EditDisk& edit) const {

@@ -305,8 +305,7 @@ struct UiState {
     std::string experiment_arguments =
         "failover";  // The arguments of the `experiment` command shown.
 
-    raft::BugSet changed_rules{};     // On the page of rules.
-    std::string requested_rule_id{};  // From `ShowRules`, until that page has shown the rule.
+    raft::BugSet changed_rules{};  // On the page of rules.
 
     bool logs_show_progress = false;     // Mark matchIndex and nextIndex in the logs.
     bool show_state_machines = false;    // An export asks for the state machines.

@@ -57,7 +57,7 @@ consteval ViewKind ViewById(std::string_view id) {
     return ViewKind{position};
 }
 // The views that always have a tab; the first is the default. The others are listed under "More".
-inline constexpr ViewKind kMainTabs[] = {ViewById("events"), ViewById("rules"), ViewById("server"),
+inline constexpr ViewKind kMainTabs[] = {ViewById("rules"), ViewById("events"), ViewById("server"),
                                          ViewById("diagram")};
 [[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
     return kViewSpecs[static_cast<std::size_t>(view)];

@@ -79,12 +79,6 @@ void DrawControl(Pen& pen, Icon icon) {
             return pen.Fill({0.16F, -0.75F}, {0.62F, 0.75F});
         case Icon::kPlay:
             return pen.Shape({{-0.55F, -0.85F}, {0.85F, 0}, {-0.55F, 0.85F}});
-        case Icon::kStep:
-            pen.Fill({-0.85F, -0.75F}, {-0.58F, 0.75F});
-            return pen.Shape({{-0.3F, -0.75F}, {0.9F, 0}, {-0.3F, 0.75F}});
-        case Icon::kBack:
-            pen.Fill({0.58F, -0.75F}, {0.85F, 0.75F});
-            return pen.Shape({{0.3F, -0.75F}, {0.3F, 0.75F}, {-0.9F, 0}});
         case Icon::kCaretDown:
             return pen.Path({{-0.6F, -0.3F}, {0, 0.35F}, {0.6F, -0.3F}});
         case Icon::kCaretLeft:
@@ -151,18 +145,8 @@ void DrawStar(Pen& pen) {
                on_circle(4.5F, kInnerRadius)});
 }
 
-// A U-turn arrow.
-void DrawTurn(Pen& pen) {
-    pen.Path({{-0.35F, -0.85F}, {-0.85F, -0.35F}, {-0.35F, 0.15F}});
-    pen.Line({-0.8F, -0.35F}, {0.25F, -0.35F});
-    pen.Arc({0.25F, 0.2F}, 0.55F, {0, 0.5F});
-    pen.Line({0.25F, 0.75F}, {-0.45F, 0.75F});
-}
-
 void DrawHistorySign(Pen& pen, Icon icon) {
     switch (icon) {
-        case Icon::kUndo:
-            return DrawTurn(pen);
         case Icon::kStar:
             return DrawStar(pen);
         case Icon::kPencil:
@@ -191,18 +175,6 @@ void DrawHistorySign(Pen& pen, Icon icon) {
             pen.Dot({-0.5F, 0.75F}, 0.24F);
             pen.Dot({-0.5F, -0.75F}, 0.24F);
             return pen.Dot({0.58F, -0.6F}, 0.24F);
-        default:
-            break;
-    }
-}
-
-void DrawWindowSign(Pen& pen, Icon icon) {
-    switch (icon) {
-        case Icon::kEnlarge:
-            pen.Path({{0.2F, -0.85F}, {0.85F, -0.85F}, {0.85F, -0.2F}});
-            pen.Path({{-0.2F, 0.85F}, {-0.85F, 0.85F}, {-0.85F, 0.2F}});
-            pen.Line({0.8F, -0.8F}, {0.15F, -0.15F});
-            return pen.Line({-0.8F, 0.8F}, {-0.15F, 0.15F});
         default:
             break;
     }
@@ -240,6 +212,8 @@ void DrawIcon(Canvas& canvas, Icon icon, Vec2 center, float size, Color color) {
             return pen.Line({0.75F, -0.75F}, {-0.75F, 0.75F});
         case Icon::kCheck:
             return pen.Path({{-0.75F, 0.05F}, {-0.2F, 0.6F}, {0.8F, -0.6F}});
+        case Icon::kCircle:
+            return pen.Circle({0, 0}, 0.8F);
         case Icon::kQuestion:
             return DrawQuestion(pen);
         case Icon::kInfo:
@@ -249,8 +223,7 @@ void DrawIcon(Canvas& canvas, Icon icon, Vec2 center, float size, Color color) {
         default:
             DrawControl(pen, icon);
             DrawThing(pen, icon);
-            DrawHistorySign(pen, icon);
-            return DrawWindowSign(pen, icon);
+            return DrawHistorySign(pen, icon);
     }
 }
 

@@ -12,11 +12,10 @@ enum class Icon : std::uint8_t {
     kCrown,
     kCross,
     kCheck,
+    kCircle,
     kQuestion,
     kPause,
     kPlay,
-    kStep,
-    kBack,
     kInfo,
     kCaretDown,
     kCaretLeft,
@@ -30,15 +29,13 @@ enum class Icon : std::uint8_t {
     kScissors,
     kWarning,
     kUpArrow,
-    kUndo,
     kStar,
     kPencil,
     kBin,
     kPlus,
     kMinus,
     kGoThere,
-    kBranch,
-    kEnlarge
+    kBranch
 };
 
 // Draws `icon` inside a square of side `size` around `center`.

@@ -7,6 +7,7 @@
 #include "imgui_internal.h"
 #include "render/panels/panels.h"
 #include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::presenter_test {
@@ -75,6 +76,7 @@ TEST_CASE("caption: describes commands in sentences") {
 TEST_CASE("caption: tells a small step and its reason, and on Pause also its message's fields") {
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
         HeadlessScreen screen(size);
+        screen.ui.dock_view = ViewById("terms");  // The Rules tab has fields too.
         screen.Play("timeout S1\nrun until delivered RequestVote S1 S2\n");
         Frames(screen, 2);
         const ScreenLayout paused = screen.Layout();
@@ -128,8 +130,7 @@ TEST_CASE("both sizes of step have buttons, also on a phone and in present mode"
             for (const auto& [id, intent] :
                  {std::pair<const char*, Intent>{"###step", StepForward{kRound}},
                   {"###small-step", StepForward{kInput}},
-                  {"###back", StepBack{kRound}},
-                  {"###small-back", StepBack{kInput}}}) {
+                  {"###back", StepBack{kRound}}}) {
                 const bool is_posted = ClickItem(screen, bar, {id}) == std::vector{intent};
                 CHECK(is_posted);
             }

@@ -67,7 +67,9 @@ TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {
     screen.Frame();
     CHECK(CountOf<Select>(screen.Click(dock.center())) == 1);
     screen.ui.why_event_id.reset();  // Its card has made the panel taller.
-    ClickItem(screen, tabs, {"###to-stage"});
+    ClickItem(screen, tabs, {"###more"});
+    screen.Frame();
+    ClickItem(screen, {{0, 0}, {1280, 720}}, {"Enlarge this view"});
     CHECK(screen.ui.stage_view == ViewById("events"));
     CHECK(Shows(screen.ui, ViewById("ring")));
     CHECK(Shows(screen.ui, ViewById("logs")));

@@ -69,6 +69,7 @@ struct Sandbox {
     void Button(const std::string& label, int count = 1) {
         Click(Find(ui.layout.action_bar, label), count);
     }
+    void OpenOptions() { Click(Find(ui.layout.top_bar, "Figure2")); }
     // `label` has no spaces.
     void Row(const std::string& label, int count = 1) {
         REQUIRE_MESSAGE(FindFrameText(label), label);
@@ -176,7 +177,7 @@ TEST_CASE("gestures: a row with two commands is one step, also when time has pas
     const auto is_on = [&] {
         return box.workspace.saved_run().cluster().options().node.check_quorum;
     };
-    box.Button("Options");
+    box.OpenOptions();
     box.Click(Sandbox::Find(OptionsBox(), "Clients"));
     box.Row("Readmode:lease");
     box.Press(ImGuiKey_Escape);
@@ -193,7 +194,7 @@ TEST_CASE("gestures: a row with two commands is one step, also when time has pas
 
 TEST_CASE("gestures: a longer election timeout from Options delays the failover") {
     Sandbox box;
-    box.Button("Options");
+    box.OpenOptions();
     for (const auto& [slider, distance] :
          {std::pair{"Maximumtim", 250.0F}, {"Minimumtim", 116.0F}}) {
         const Vec2 knob{OptionsBox().center().x, Sandbox::Find(OptionsBox(), slider).y};
@@ -267,17 +268,13 @@ TEST_CASE("gestures: a double click acts once, except on Write") {
 TEST_CASE("gestures: changes that cannot start yet wait in order, and can be canceled") {
     for (const Vec2 size : kSizes) {
         Sandbox box("cluster 5\n", size);
-        CHECK(FindFrameText("afterelection"));
         for (const char* label : {"Add", "Remove", "Add"}) {
             box.Press(ImGuiKey_3);
             box.Member(label);
         }
-        CHECK(FindFrameText("WaitingtoremoveS3(+1)WaitingtoaddS3"));
-        const Vec2 row = FindFrameText("WaitingtoremoveS3").value();
-        for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
-            if (std::string(window->Name).find("###waiting-changes") != std::string::npos)
-                box.Click({BoxOf(*window).max.x - 10, row.y + 26 * box.ui.scale}, 2);
-        }
+        REQUIRE(FindFrameText("WaitingtoaddS3(+2)"));
+        box.Click(Sandbox::Find(box.ui.layout.caption, "Cancel"), 2);
+        CHECK(FindFrameText("WaitingtoremoveS3(+1)"));
         CHECK(box.workspace.saved_run().cluster().waiting_changes().size() == 2);
         box.Type("set prevote on");
         box.Type("run 2s");
@@ -294,7 +291,7 @@ TEST_CASE("gestures: Remove during an Add says why it waits") {
     box.Member("Add");
     box.Press(ImGuiKey_2);
     box.Member("Remove");
-    CHECK(FindFrameText("WaitingtoremoveS2Anothermembershipchangeisinprogress."));
+    CHECK(FindFrameText("WaitingtoremoveS2·Anothermembershipchangeisinprogress."));
     box.Type("run 200ms");
     box.Type("expect members S1 {S1 S3 S4 S5 S6}");
 }
@@ -356,7 +353,7 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     choose(1, "Fillthedisk", "disk S2 full");
     choose(3, "Failthenextdiskwrite", "disk S4 write-error");
     choose(2, "Crashduringadiskwrite", "crash S3 torn");
-    box.Button("Options");
+    box.OpenOptions();
     box.Row("Limitedbandwidth");
     box.Press(ImGuiKey_Escape);
     choose(0, "Writeavalueof1MB", "put");

@@ -359,7 +359,7 @@ TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and e
 
 TEST_CASE("HTML: the sandbox has the options and the membership changes") {
     Reader reader = Sandbox("cluster 3\n");
-    reader.Press("Options");
+    reader.Press("Options…");
     reader.Operate("options-sheet Maximum timeout", "10 held");
     CHECK(Has(reader.page().parts[HtmlPage::kDialog], "aria-valuetext=\"2s\""));
     CHECK(reader.workspace.saved_run().cluster().options().node.election_timeout_max ==

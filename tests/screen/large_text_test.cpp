@@ -82,9 +82,8 @@ void CheckControls(const views::UiState& ui) {
     const ImGuiWindow& window = TextWindow();
     std::vector<render::Rect> boxes;
     for (const Stop& stop : ui.keyboard_focus.stops()) {
-        for (const char* id :
-             {"choice-1", "choice-2", "choice-3", "choice-4", "tell-on", "tell-back", "tell-way",
-              "tell-again", "tell-hint", "tell-command", "tell-clock", "tell-optional"}) {
+        for (const char* id : {"choice-1", "choice-2", "choice-3", "choice-4", "tell-on",
+                               "tell-back", "tell-way", "tell-again", "tell-hint", "tell-clock"}) {
             if (stop.id != ImHashStr((std::string("###") + id).c_str(), 0, window.ID)) continue;
             CAPTURE(std::string(id));
             const render::Rect box = stop.bounds.Inset(1);

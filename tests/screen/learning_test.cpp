@@ -114,17 +114,19 @@ TEST_CASE("learning: a wrong answer is marked beside its choices") {
     CHECK(Student::Sees("to become the leader? Answer: 3"));
 }
 
-TEST_CASE("learning: the last core lesson leads to its rule, and to testing one's own Raft") {
+TEST_CASE("learning: the last core lesson ends with its rule and one way on") {
     Student student("lesson-14-persistent-state");
     while (student.now().state != State::kEnded) student.workspace.Apply(views::PageRequest{});
     student.Wait(10);
     CHECK(Student::Sees("In code: Save all three"));
     CHECK(Student::Sees("raftarium test"));
-    student.Click("Seeitamong");
-    student.Wait(5);
-    CHECK(student.ui.page == views::Page::kRules);
-    CHECK(student.ui.changed_rules.empty());
-    CHECK(Student::Sees("As in Raft"));
+    CHECK(Student::Sees("What you have learned"));
+    const float text_top = FindFrameText("Whatyouhavelearned").value().y;
+    const auto is_button_of_page = [&](const render::KeyboardFocus::Stop& stop) {
+        return stop.kind == render::StopKind::kControl && stop.bounds.max.y > text_top;
+    };
+    // Back and Next lesson.
+    CHECK(std::ranges::count_if(student.ui.keyboard_focus.stops(), is_button_of_page) == 2);
 }
 
 TEST_CASE("learning: the costs of a timeout appear with the first try") {
@@ -430,7 +432,7 @@ TEST_CASE("learning: on a phone, the start page's tour ends with the write in al
     student.ui.Open(views::Page::kStart);
     student.Wait(150);
     REQUIRE(Student::Sees("The write has survived the crash."));
-    CHECK(Student::Count("1 x=1") == 5);  // An entry shows its term and its command.
+    CHECK(Student::Count("x=1") == 5 + 1);  // The caption names it too.
     CHECK_FALSE(Student::Sees("acknowledged"));
 }
 
@@ -592,7 +594,7 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
                 student.Wait(0);
                 if (student.now().solution_step)
-                    CHECK_MESSAGE(!Student::Sees("Type a command"), Print(shown->command));
+                    CHECK_MESSAGE(!Student::Sees("Type this command"), Print(shown->command));
             }
             CHECK(student.now().state == State::kTask);
             CHECK(student.workspace.saved_run().cluster().last_event() == before);

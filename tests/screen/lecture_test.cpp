@@ -125,7 +125,10 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
         if (number > 0) ui.shows_title_slide = false;
         for (int i = 0; i < 2; ++i) window.Frame(workspace, ui, 0.1F);
         CHECK(printed.size() > 1);
-        CHECK(Joined(PlacedWords()) == Joined(printed));
+        Lines shown = PlacedWords();
+        // On the title slide, the window goes on to name the keys.
+        if (number == 0) shown.resize(printed.size());
+        CHECK(Joined(shown) == Joined(printed));
     }
 }
 
@@ -312,10 +315,12 @@ TEST_CASE("lecture: the slide after a question keeps its choices, unless its not
     }
 }
 
-TEST_CASE("lecture: the links appear only while the pointer is at the top edge") {
+TEST_CASE("lecture: the links appear while the pointer is in use, and more at the top edge") {
     Talk talk;
     talk.driver.MoveTo({640, 400});
     talk.GoTo("1");
+    CHECK((Shows("Exit") && !Shows("Export")));
+    talk.Press(ImGuiKey_PageDown);
     CHECK_FALSE((Shows("Exit") || Shows("Export") || Shows("Legend")));
     talk.driver.MoveTo({640, 10});
     talk.Wait();
@@ -452,7 +457,7 @@ TEST_CASE("lecture: a side run has visible controls to step, to go back and to p
     };
     const auto first_stop = click("StepPlay");
     CHECK(click("StepPlay") > first_stop);
-    CHECK(click("BackSmallstep") == first_stop);
+    CHECK(click("BackHidecaption") == first_stop);
     click("PlayBack");
     CHECK(talk.workspace.run().playing());
 }

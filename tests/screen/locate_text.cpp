@@ -52,7 +52,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);
-    if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
+    if (const auto tab = views::FindViewById(panel == "dock" ? "events" : panel))
+        ui.dock_view = *tab;
     ui.lists_events = panel == "events";
     const bool menu = panel == "menu";
     unsigned server = 0;

@@ -283,9 +283,12 @@ TEST_CASE("places: no sandbox leads back to another") {
 
 // Clicks the label of the protocol, and scrolls the dialog until it shows `text`.
 static render::Vec2 ShowOption(Program& program, const std::string& text) {
-    if (!program.ui.IsOpen(views::Dialog::kOptions)) program.Click("Figure 2");
+    if (!program.ui.IsOpen(views::Dialog::kOptions)) program.Click("Options:");
     program.driver->MoveTo({1100, 300});
     program.driver->Scroll(50);
+    program.Settle();
+    program.Click("Protocol");
+    program.driver->MoveTo({1100, 300});
     for (int turn = 0;; ++turn) {
         REQUIRE_MESSAGE(turn < 20, text);
         program.Settle();

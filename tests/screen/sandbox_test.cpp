@@ -1,11 +1,15 @@
 // Tests the sandbox's layout with the real fonts, and the view that it shows after a lesson.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
+#include <vector>
 
 #include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
+#include "render/actions/context_menu.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -13,6 +17,154 @@
 #include "tests/translation_checks.h"
 
 namespace app::sandbox_test {
+
+namespace {
+
+// A window in which the user has just opened `scenario_id`, or else the sandbox.
+struct Window {
+    explicit Window(render::Vec2 size = {1280, 720}, const std::string& scenario_id = "")
+        : driver(workspace, ui, size) {
+        workspace.NarrateLaterScripts();
+        Apply(scenario_id.empty() ? views::SessionIntent(views::OpenSandbox{})
+                                  : views::OpenScenario{scenario_id});
+    }
+
+    // Long enough for the servers to reach their places.
+    void Settle() {
+        for (int i = 0; i < 6; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
+    }
+    void Apply(const views::SessionIntent& intent) {
+        workspace.Apply(intent);
+        Settle();
+    }
+    void Click(const std::string& text) {
+        const auto at = FindFrameText(text);
+        REQUIRE_MESSAGE(at, text);
+        driver.Click(*at + render::Vec2{2, 4});
+        Settle();
+    }
+
+    session::Workspace workspace{session::LoadScript("first-election").value()};
+    views::UiState ui{};
+    InputDriver driver;
+};
+
+// Checks that a toast of a long sentence is shown, and stays clear of `picture`.
+void CheckToastAvoids(Window& window, const render::Rect& picture) {
+    window.ui.toast_text = "Qq";
+    for (int i = 0; i < 18; ++i) window.ui.toast_text += " Qq";
+    window.driver.DrawFrame();
+    REQUIRE(picture.height() > 0);
+    REQUIRE(FindFrameText("QqQq"));
+    for (const DrawnWord& word : ReadFrameText().words) {
+        if (word.text.starts_with("Qq")) CHECK_FALSE(picture.Contains(word.box.max));
+    }
+}
+
+}  // namespace
+
+TEST_CASE("sandbox: it opens paused and on the Rules tab, with few controls") {
+    Window window;
+    CHECK(window.workspace.run().cluster().now() == 0);
+    CHECK(DockView(window.ui) == views::ViewById("rules"));
+    for (const char* const label : {"Read", "Startover"}) CHECK(FindFrameText(label));
+    const auto control_count =
+        std::ranges::count(window.ui.keyboard_focus.stops(), render::StopKind::kControl,
+                           &render::KeyboardFocus::Stop::kind);
+    constexpr int kServerCount = 5;  // Each is a tab stop too.
+    CHECK(control_count - kServerCount <= 33);
+}
+
+TEST_CASE("sandbox: a new size and a suggestion neither start nor stop playback") {
+    Window window;
+    window.Apply(views::ResizeCluster{3});
+    CHECK_FALSE(window.workspace.run().playing());
+    window.Apply(views::RunCommandText{"run 1s"});
+    window.Click("Trynext");
+    CHECK(window.workspace.run().cluster().requests().size() == 1);
+    CHECK_FALSE(window.workspace.run().playing());
+    window.Apply(views::Play{});
+    window.Apply(views::ResizeCluster{5});
+    CHECK(window.workspace.run().playing());
+}
+
+TEST_CASE("sandbox: on a phone, the buttons have labels, and no tab moves the cluster") {
+    Window window({390, 844});
+    for (const char* const label : {"Back", "Play", "Step", "Smallstep", "Startover"})
+        CHECK(FindFrameText(label));
+    for (const char* const line : {"run 1s", "put x 1", "run 100ms", "isolate S1", "put x 2"}) {
+        window.Apply(views::RunCommandText{line});
+        const std::vector<render::Vec2> centers = views::LastRingLayout(window.ui).node_centers;
+        for (const views::ViewKind tab : {views::ViewById("rules"), views::ViewById("logs")}) {
+            window.ui.dock_view = tab;
+            window.Settle();
+            CHECK(views::LastRingLayout(window.ui).node_centers == centers);
+        }
+    }
+}
+
+TEST_CASE("sandbox: Present mode has the logs, and action buttons that name their server") {
+    Window window;
+    window.Apply(views::RunCommandText{"run 1s"});
+    window.Click("Events");
+    window.Click("Rules");
+    window.Click("Present");
+    REQUIRE(window.ui.in_present_mode);
+    CHECK(Shows(window.ui, views::ViewById("logs")));
+    CHECK(FindFrameText("ReadfromS3"));
+    window.Click("WritetoS3");
+    CHECK(window.workspace.run().cluster().server(raft::NodeId{3}).node().log().last_index() == 1);
+    window.Click("CrashS3");
+    CHECK(FindFrameText("RestartS3"));
+}
+
+TEST_CASE("notices: none covers the cluster, in any mode") {
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, {390, 844}, {844, 390}}) {
+        INFO(size.x, "x", size.y);
+        for (const bool is_presented : {false, true}) {
+            Window window(size);
+            window.ui.in_present_mode = is_presented;
+            window.Apply(views::RunCommandText{"remove S5 when-ready"});
+            const render::Rect cluster = views::LastRingLayout(window.ui).area;
+            const auto waiting_change = FindFrameText("WaitingtoremoveS5");
+            REQUIRE(waiting_change);
+            CHECK_FALSE(cluster.Contains(*waiting_change));
+            CheckToastAvoids(window, cluster);
+        }
+        for (const char* const id : {"lesson-01-leader-election", "lecture-1"}) {
+            for (const float text_scale : {1.0F, 2.0F}) {
+                INFO(id, " at ", text_scale);
+                Window window(size, id);
+                window.ui.scale = window.ui.user_ui_scale = text_scale;
+                if (window.ui.in_present_mode) window.Apply(views::GoToSlide{5});
+                window.Settle();
+                CheckToastAvoids(window,
+                                 window.ui.view_state.Of<views::LessonLayout>().illustration_area);
+            }
+        }
+    }
+}
+
+TEST_CASE("lectures: the title slide names the keys, and leaving returns to the start page") {
+    for (const bool by_key : {false, true}) {
+        Window window;
+        window.ui.Open(views::Page::kStart);
+        window.Settle();
+        window.Click("Lectures");
+        window.Click("Raft,part1");
+        CHECK(FindFrameText("Esctwicetoexit"));
+        window.driver.Press(ImGuiKey_PageDown);
+        window.Settle();
+        CHECK_FALSE(FindFrameText("Exit"));
+        window.driver.MoveTo({600, 400});
+        window.Settle();
+        CHECK(FindFrameText("Next"));
+        for (int i = 0; by_key && i < 2; ++i) window.driver.Press(ImGuiKey_Escape);
+        by_key ? window.Settle() : window.Click("Exit");
+        CHECK(window.ui.page == views::Page::kStart);
+        CHECK(FindFrameText("Resume:Raft"));
+    }
+}
 
 TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all text is whole") {
     exports::OffscreenRenderer screen({1280, 720});
@@ -50,7 +202,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
     session::Workspace workspace =
         PlayedToEnd("cluster 3\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
-    views::UiState ui;
+    views::UiState ui{.dock_view = views::ViewById("events")};
     InputDriver driver{workspace, ui};
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     REQUIRE(FindFrameText("hadasplitvote"));
@@ -63,7 +215,7 @@ TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
 
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
     session::Workspace workspace{ScriptOf("seed 2\ncluster 5\n")};
-    views::UiState ui;
+    views::UiState ui{.dock_view = views::ViewById("events")};
     InputDriver driver{workspace, ui};
     const auto text_in = [&](const render::Rect& area) {
         driver.DrawFrame();

@@ -401,7 +401,7 @@ TEST_CASE("saving: a cluster of another size has the options from its start, not
     window.Settle();
     CHECK(window.workspace.run().cluster().servers().size() == 7);
     CHECK(window.workspace.run().cluster().options().node.check_quorum);
-    CHECK(window.workspace.run().playing());
+    CHECK_FALSE(window.workspace.run().playing());
     CHECK(window.workspace.undo_text().empty());
     CHECK(window.CountWorkWith("cluster 3") == 1);
 }

@@ -73,7 +73,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: each press has its own caption, and Back
             CHECK(Says("+7.0ms"));
         }
         CHECK(workspace.run().cluster().leader());
-        CHECK(FindFrameText("Smallstepback").has_value());
+        CHECK(FindFrameText("Smallstep").has_value());
         for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_PageUp}) {
             Press(key);
             CHECK(Caption() == captions.back());
@@ -113,6 +113,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: the tabs do not give away a hidden capti
             CHECK((text.find("Thisstepishidden") == std::string::npos) == is_open);
         }
     };
+    ui.dock_view = views::ViewById("events");
     check_tab("waselected");
     ui.lists_events = true;
     check_tab("leader");
@@ -125,7 +126,10 @@ TEST_CASE_FIXTURE(Classroom, "stepping: a hidden caption stays hidden, and moves
         ui.in_present_mode = is_presented;
         Settle();
         const render::Rect stage = ui.layout.main_view;
-        driver.Click(FindFrameText("Hidecaption").value() + render::Vec2{4, 4});
+        if (!is_presented) ui.Open(views::Dialog::kMainMenu);
+        Settle();
+        driver.Click(FindFrameText(is_presented ? "Hidecaption" : "hidethecaption").value() +
+                     render::Vec2{4, 4});
         Press(ImGuiKey_PageDown);
         CHECK(Caption() == "Showcaption");
         CHECK(ui.layout.main_view == stage);
@@ -169,6 +173,7 @@ TEST_CASE("stepping: captions and controls are whole, on a projector and on a ph
 }
 
 TEST_CASE_FIXTURE(Classroom, "stepping: the window highlights a step, and again after Back") {
+    ui.dock_view = views::ViewById("events");  // The Rules tab has a highlight of its own.
     Press(ImGuiKey_RightArrow);
     const std::vector<float> votes = HighlightCoordinates();
     CHECK_FALSE(votes.empty());

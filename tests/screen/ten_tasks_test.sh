@@ -34,11 +34,10 @@ play_until() {
     fail "played in vain for $1"
 }
 
-# 1. Watch an election: the top bar opens the sandbox, and time runs.
+# 1. Watch an election: the top bar opens the sandbox, which is paused.
 open_window
 picture task-0-start
 click 1 start top Sandbox
-say space
 palette "run 1ms"  # A run is autosaved only after an action.
 wait_for "a cluster of five" kept '^cluster 5$'
 play_until "a leader" leads_other_than

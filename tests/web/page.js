@@ -489,7 +489,7 @@ if (name === 'chromium') {
       assert.ok(await run(() => root.scrollHeight <= 721), 'a presented page');
       await resize(390, 664);
       await open('#lesson-00-why-consensus&page=12');
-      await waitForText('Show solution');
+      await waitForText('Reset');
       assert.ok(await run(() => {
         const [links, back] = ['div', '.back'].map(one => content.querySelector(`.navigation ${one}`).getBoundingClientRect());
         return links.bottom <= back.top;
@@ -1070,7 +1070,6 @@ if (name === 'chromium') {
     for (const tab of tabs.reverse()) {
       await switchTo(tab);
       await run(() => { call('open_link', '#'); advance(); });
-      for (const group of ['All lessons', 'Core path']) await click('mouse', group);
       await waitForText(`${rightCount} of ${firstAttempts.size} right at first`);
       if (tab !== tabs.at(-1)) await closeWindow();
     }

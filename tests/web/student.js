@@ -61,7 +61,7 @@ function finishLesson(solutions) {
       return /Right at the first attempt: \d+ of \d+/
           .exec(document.querySelector('main').textContent)?.[0] ?? '';
     }
-    if (find('Show solution') && find('Reset')) {
+    if (find('Hint|Show solution') && find('Reset')) {
       solve(solutions.shift());
       for (let i = 0; i < 50 && find('Reset'); ++i) advance();
       if (!shows('Task complete.')) throw new Error('the solution does not complete the task');

@@ -163,7 +163,6 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.paper_section = script.paper_section;
     narration.next_lesson_teaser = script.next_lesson_teaser;
     narration.coding_advice = script.coding_advice;
-    narration.rule_id = script.rule_id;
     narration.taught_in_lesson = script.taught_in_lesson;
     narration.is_scene = is_scene_;
     narration.lesson_page = lesson_page_;

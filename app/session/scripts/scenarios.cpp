@@ -176,7 +176,6 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
                         .paper_section = metadata.paper_section,
                         .takeaway = metadata.takeaway,
                         .coding_advice = metadata.coding_advice,
-                        .rule_id = metadata.rule_id,
                         .taught_in_lesson = metadata.taught_in_lesson,
                         .next_lesson_teaser = metadata.next_lesson_teaser,
                         .script = std::get<raft::sim::Script>(std::move(parsed)),

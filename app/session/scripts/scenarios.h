@@ -47,7 +47,6 @@ struct LoadedScript {
     std::string paper_section{};
     raft::LocalizedText takeaway{};
     raft::LocalizedText coding_advice{};
-    std::string rule_id{};
     std::string taught_in_lesson{};
     raft::LocalizedText next_lesson_teaser{};
     raft::sim::Script script{};

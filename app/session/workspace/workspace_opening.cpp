@@ -20,6 +20,11 @@ static raft::LocalizedText ErrorIn(const std::string& path,
                             {{"source", ShownPath(path)}, {"sentence", problem.message}});
 }
 
+// Whether `script` is a sandbox that is not from a saved run.
+static bool IsNewSandbox(const LoadedScript& script) {
+    return script.kind == RunKind::kSandbox && script.source_text.empty();
+}
+
 // ---- Loading ----
 
 Result<Done> Workspace::Open(Opening opening) {
@@ -59,7 +64,8 @@ OpenRun Workspace::NewRun(LoadedScript script) const {
     OpenRun next{std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates())};
     if (IsSavedRun(script.source_text))
         next.file = {script.file_path, raft::Fnv1a(script.source_text)};
-    if (!script.is_resumed) next.run->document().Play();
+    // A new sandbox waits, so that nobody misses the first election.
+    if (!script.is_resumed && !IsNewSandbox(script)) next.run->document().Play();
     next.run->Begin(std::move(script));
     return next;
 }
@@ -212,16 +218,19 @@ void Workspace::Resize(std::uint32_t voter_count) {
     const raft::sim::MakeCluster start{{.voter_count = voter_count}};
     if (auto error = run().lesson().RejectionReason(start); !error.empty())
         return run().document().ReportError(std::move(error));
-    Load(NewRun(SandboxLike(run().cluster(), start)), Placement::kInPlace);
+    OpenRun next = NewRun(SandboxLike(run().cluster(), start));
+    if (run().document().playback().playing()) next.run->document().Play();
+    Load(std::move(next), Placement::kInPlace);
 }
 
 void Workspace::Restart() {
     const Run& old = script_run();
     LoadedScript script = old.script();
-    if (script.kind == RunKind::kSandbox && script.source_text.empty())
+    if (IsNewSandbox(script))
         script = SandboxLike(old.cluster(), {old.cluster().initial_membership()});
     OpenRun next = NewRun(std::move(script));
-    if (!old.document().playback().playing()) next.run->document().Pause();
+    old.document().playback().playing() ? next.run->document().Play()
+                                        : next.run->document().Pause();
     Load(std::move(next), Placement::kInPlace);
 }
 

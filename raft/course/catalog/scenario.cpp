@@ -66,8 +66,6 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.topic_id = *topic;
     } else if (const auto section = AfterWord("section:", comment)) {
         scenario.paper_section = *section;
-    } else if (const auto rule = AfterWord("rule:", comment)) {
-        scenario.rule_id = *rule;
     } else if (const auto taught_in = AfterWord("taught-in:", comment)) {
         scenario.taught_in_lesson = *taught_in;
     } else if (const auto core = AfterWord("core:", comment)) {

@@ -14,7 +14,6 @@
 //     # exercise: yes            (only in a generated exercise)
 //     # topic: election          (lessons only: the topic under which the course lists it)
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
-//     # rule: up-to-date         (the id of that rule on the page of rules)
 //     # taught-in: 8             (exercises only: the lesson that teaches their rule)
 //     # core: yes                (only if it is on the core path)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
@@ -58,7 +57,6 @@ struct Scenario {
     bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
     LocalizedText takeaway{};        // The rule that a lesson teaches.
     LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
-    std::string rule_id{};           // Its `explain::RuleSpec::id`; may be empty.
     std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.

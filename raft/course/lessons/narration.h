@@ -182,7 +182,6 @@ struct Narration {
     LocalizedText takeaway{};     // The rule that the lesson teaches.
     std::string paper_section{};  // This and the next three are as in `Scenario`.
     LocalizedText coding_advice{};
-    std::string rule_id{};
     std::string taught_in_lesson{};
     Result score{};                      // Set at the end.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.

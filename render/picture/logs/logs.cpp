@@ -83,7 +83,7 @@ class LogsWindow {
         }
         if (motion_.scrolled_first_index && link("###log-newest", _("Latest", "log entries")))
             motion_.scrolled_first_index.reset();
-        if (style_.shows_detail_links && view_.Shows(Part::kProgress) &&
+        if (style_.shows_detail_links && view_.Shows(Part::kProgress) && scene_.last_index > 0 &&
             link("###log-progress",
                  view_.ui.logs_show_progress ? _("Hide nextIndex") : _("Show nextIndex")))
             view_.ui.logs_show_progress = !view_.ui.logs_show_progress;

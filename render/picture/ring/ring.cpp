@@ -138,7 +138,7 @@ class RingInput {
             ui_.Open(Dialog::kLegend);
         if (view_.cluster.is_draw_only()) return;
         if (style_.shows_detail_links && view_.cluster.Knows(Knowledge::kInternals) &&
-            !RunningLeader(view_.cluster)) {
+            view_.cluster.now() > 0 && !RunningLeader(view_.cluster)) {
             if (CornerLink(canvas, "###why-no-leader", _("Why no leader?"), 1))
                 OpenWhyNot(view_, {});
         } else if (!scene_.spec.custom_positions.empty() &&

@@ -66,7 +66,7 @@ struct Sandbox : HeadlessScreen {
         return Row(label.c_str());
     }
     void OpenOptions(const char* tab) {
-        Button("###options");
+        ClickItem(*this, Layout().top_bar, {"###protocol"});
         for (int i = 0; i < 2; ++i) Frame();
         Option(tab);
     }
@@ -88,7 +88,6 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     CHECK(box.ShowsText("to " + box.Leader()));
     box.ui.selected_target = Server(0);
     CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1 at-once");
-    CHECK(box.ShowsText("Press Play or Step"));
     box.Play("run 2s\n");
     box.ui.selected_target = {};
     CHECK(box.Key(ImGuiKey_P) == "put x 2 to " + box.Leader() + " as C2 at-once");
@@ -136,7 +135,7 @@ TEST_CASE("action bar: the main actions need no selection, on a desktop and on a
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
         Sandbox box(size);
         CHECK(box.ShowsText("to S1"));
-        CHECK(box.Button("###heal").empty());
+        CHECK_FALSE(box.ShowsText("Heal"));
         CHECK(box.Key(ImGuiKey_H).empty());
         CHECK(box.ui.toast_text == "No link is cut.");
         CHECK(box.Button("###snapshot").empty());
@@ -493,7 +492,7 @@ TEST_CASE("options: the label names the extensions that are on") {
     CHECK(label_after("set leader-disk first") == "Figure 2 + leader-disk first | Figure 2 + …");
 }
 
-TEST_CASE("options: the label opens the Protocol tab, on a desktop and a phone") {
+TEST_CASE("options: the label in the top bar opens them, on a desktop and a phone") {
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
         Sandbox box(size);
         CHECK(box.ShowsText("Figure 2"));
@@ -501,7 +500,7 @@ TEST_CASE("options: the label opens the Protocol tab, on a desktop and a phone")
         box.Click(label);
         box.Frame();
         CHECK(box.ui.IsOpen(Dialog::kOptions));
-        CHECK(box.ShowsText("Extensions of Figure 2"));
+        CHECK(box.ShowsText("Maximum timeout"));
         box.Click(label);
         CHECK_FALSE(box.ui.IsOpen(Dialog::kOptions));
     }
@@ -645,7 +644,7 @@ TEST_CASE("action bar: a change that cannot start yet waits, and the caption say
     box.Play("cluster 5\ntimeout S1\n");
     CHECK(box.Member("Add S6") == "add S6 when-ready");
     box.Frame();
-    CHECK(box.ShowsTextOnStage("An election is under way."));
+    CHECK(box.ShowsText("Waiting to add S6 · An election is under way."));
     box.Play("run until leader S1\nrun until log S1 [1]\n");
     box.Play("remove S2 when-ready\n");
     box.TellStep();

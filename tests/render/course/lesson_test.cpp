@@ -156,7 +156,7 @@ TEST_CASE("lesson: the last page has the cluster, the source of the rule and the
     lesson.app_state.narration.paper_section = "dissertation 3.4";
     lesson.app_state.narration.score = {.right_count = 3, .attempt_count = 4};
     lesson.Show();
-    CHECK(lesson.ShowsText("The rule (Ongaro's dissertation, 3.4)"));
+    CHECK(lesson.ShowsText("What you have learned (Ongaro's dissertation, 3.4)"));
     CHECK(lesson.ShowsText("Right at the first attempt: 3 of 4"));
     CHECK(lesson.ShowsText("S5"));
     // The list of lessons counts the answers of an earlier visit, so this page does too.

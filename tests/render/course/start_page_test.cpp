@@ -69,11 +69,12 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     CHECK(start.ui.page == Page::kSession);
 }
 
-TEST_CASE("start page: it offers the course, the sandbox and the lectures, and folds the rest") {
+TEST_CASE("start page: it offers the lessons, the sandbox and the lectures, and folds the rest") {
     StartScreen start;
-    for (const char* text : {"Start the course", "Open the sandbox", "Lectures"})
+    for (const char* text : {"Start the course", "Open the sandbox", "Lectures", "Leader election",
+                             "1. A first election", "2. A split vote"})
         CHECK(start.ShowsText(text));
-    for (const char* text : {"Core path", "Mock exam", "State editor", "Raft, part 1"})
+    for (const char* text : {"Mock exam", "State editor", "Raft, part 1"})
         CHECK_FALSE(start.ShowsText(text));
     start.ClickRow("Lectures");
     CHECK(start.ClickRow("lecture-1") == Intents{OpenScenario{"lecture-1"}});
@@ -114,24 +115,21 @@ TEST_CASE("start page: a finished lesson has nothing to resume") {
     }
 }
 
-TEST_CASE("start page: a topic expands to its numbered lessons, by click or by keyboard") {
+TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click or by keyboard") {
     StartScreen start;
-    CHECK_FALSE(start.ShowsText("A split vote"));
-    start.ui.progress.completed_ids = {"first"};
-    // Past the three buttons and the search field, and then past the core path.
-    for (const int row_count : {5, 2}) {
-        for (int i = 0; i < row_count; ++i) start.Press(ImGuiKey_DownArrow);
-        CHECK(start.Press(ImGuiKey_Enter).empty());
-        start.Frame();
-    }
-    CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.ShowsText("Core 1. A first election"));
-    CHECK(start.ClickRow("second") == Intents{OpenScenario{"second"}});
+    start.ui.progress.completed_ids = {"first"};
+    // Past the three buttons, the search field and the first lesson.
+    for (int i = 0; i < 6; ++i) start.Press(ImGuiKey_DownArrow);
+    CHECK(start.ShowsText("1 of 2 done"));
+    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     CHECK(start.ui.page == Page::kSession);
+    start.ui.Open(Page::kStart);
+    start.Frame();
+    CHECK(start.ClickRow("first") == Intents{OpenScenario{"first"}});
 }
 
-TEST_CASE(
-    "start page: a lesson shows its first attempts, and its folded groups say that it is weak") {
+TEST_CASE("start page: a lesson shows its first attempts") {
     StartScreen start;
     start.ui.progress.completed_ids = {"first", "second"};
     for (std::size_t line = 1; line <= 3; ++line) {
@@ -139,10 +137,6 @@ TEST_CASE(
         start.ui.progress.Record("second", 2, {.script_line_index = line, .is_correct = true});
     }
     start.Frame();
-    CHECK(start.ShowsText("1 to review"));
-    start.ClickRow("All lessons");
-    start.ClickRow("election");
-    CHECK_FALSE(start.ShowsText("2 of 2 done"));
     CHECK(start.ShowsText("0 of 3 right at first"));
     CHECK(start.ShowsText("3 of 3 right at first"));
 }
@@ -158,22 +152,13 @@ TEST_CASE("start page: a missed question marks its lesson, and mixed practice st
     StartScreen start;
     start.ui.progress.completed_ids = {"first"};
     start.ui.progress.Record("practice:is-it-done", 1, {}, "1");
-    start.ClickRow("All lessons");
-    start.ClickRow("election");
+    start.Frame();
     CHECK(start.ShowsText("To review"));
     start.ui.progress.Record("practice:who-can-win", 2, {.is_correct = true}, "1");
     start.Frame();
     CHECK_FALSE(start.ShowsText("To review"));
-    for (const char* const fold : {"All lessons", "Practice", "Exercises"}) start.ClickRow(fold);
+    for (const char* const fold : {"Practice", "Exercises"}) start.ClickRow(fold);
     CHECK(start.ClickRow("practice:") == Intents{OpenScenario{"practice:is-it-done"}});
-}
-
-TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
-    StartScreen start;
-    start.ClickRow("All lessons");
-    start.ClickRow("election");
-    start.ClickRow("Core path");
-    CHECK(start.ClickRow("first 2") == Intents{OpenScenario{"first"}});
 }
 
 TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it") {
@@ -181,12 +166,12 @@ TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it
     start.Click({"###Search"});
     start.Type("randomized ALARMS break");
     CHECK(start.ShowsText("A split vote"));
-    CHECK_FALSE(start.ShowsText("All lessons"));
+    CHECK_FALSE(start.ShowsText("Help and tools"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{.path = "second", .script_line = 1}});
     start.Frame();
     start.ui.Open(Page::kStart);
     start.Frame();
-    CHECK(start.ShowsText("All lessons"));
+    CHECK(start.ShowsText("Help and tools"));
 }
 
 TEST_CASE("start page: a button and Escape clear the search") {
@@ -197,7 +182,7 @@ TEST_CASE("start page: a button and Escape clear the search") {
         CHECK(start.ShowsText("No results."));
         static_cast<void>(by_key ? start.Press(ImGuiKey_Escape) : start.Click({"###Clear"}));
         start.Frame();
-        CHECK(start.ShowsText("All lessons"));
+        CHECK(start.ShowsText("Help and tools"));
     }
 }
 

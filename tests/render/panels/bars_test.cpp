@@ -80,11 +80,11 @@ TEST_CASE("bars: the timeline shows that an action in the past has started a bra
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("The earlier run is kept"));
     const Rect bar = screen.Layout().playback_bar;
-    const auto seek = [&] { return screen.Click({750, bar.center().y}); };
+    const auto seek = [&] { return screen.Click({600, bar.center().y}); };
     const auto before = seek();
     REQUIRE(before.size() == 1);
     screen.Play("crash S2\n");
-    screen.Frame();
+    for (int i = 0; i < 30; ++i) screen.Frame();  // So that the clicks are no double click.
     CHECK(screen.ShowsText("branch-2: crash S2"));
     CHECK(screen.ShowsText("The earlier run is kept in History"));
     CHECK(seek() == before);  // The scale has not changed.

@@ -81,7 +81,7 @@ TEST_CASE("rules: the deciding step is visible in a low panel") {
     RecordingCanvas paper;
     const Rect area{{0, 0}, {390, 150}};
     screen.DrawOn(paper, [&](const View& view) { DrawRules(view, area); });
-    const Rect band = paper.First(ShapeKind::kFill, MakeTheme(screen.ui.theme).accent_soft).bounds;
+    const Rect band = paper.First(ShapeKind::kFill, MakeTheme(screen.ui.theme).change_fill).bounds;
     CHECK(band.min.y >= 30);
     CHECK(band.max.y <= area.max.y + 1);
 }

@@ -43,6 +43,7 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     using enum raft::sim::Goal::Kind;
     using raft::sim::Goal;
     HeadlessScreen screen;
+    screen.Play("run 1ms\n");
     Settle(screen);
     ClickItem(screen, screen.Layout().main_view, {"###why-no-leader"});
     CHECK(std::exchange(screen.ui.why_not_goal, {}) == Goal{});

@@ -433,14 +433,9 @@ TEST_CASE("lessons: the number of pages is known from the first page on") {
     }
 }
 
-TEST_CASE("lessons: a core lesson names its rule on the page of rules") {
-    std::set<std::string> ids;
-    for (const raft::explain::RuleBox& box : raft::explain::RuleBoxes()) {
-        for (const raft::explain::RuleSpec& rule : box.rules) ids.insert(rule.id);
-    }
+TEST_CASE("lessons: the advice on code is translated") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        CHECK((!lesson.is_core || ids.contains(lesson.rule_id)));
         CHECK(lesson.coding_advice.empty() ==
               (lesson.coding_advice.In(Language{1}) == lesson.coding_advice.english()));
     }
