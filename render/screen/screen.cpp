@@ -318,9 +318,10 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.tabbed_panel))
         (view.ui.why_not_goal ? DrawWhyNotCard : DrawDockPanel)(view, layout.tabbed_panel);
     // An annotation uses the last anchor of its target, and should not move when a tab is opened.
-    if (view.report != nullptr)
-        std::ranges::rotate(view.report->anchors,
-                            view.report->anchors.begin() + picture_anchor_count);
+    if (view.report != nullptr) {
+        std::vector<Anchor>& anchors = view.report->anchors;
+        std::rotate(anchors.begin(), anchors.begin() + picture_anchor_count, anchors.end());
+    }
     if (IsShown(layout.playback_bar)) DrawTransportBar(view, layout.playback_bar);
     DrawSplitters(view, layout);
 }

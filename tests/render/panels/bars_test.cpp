@@ -95,10 +95,12 @@ TEST_CASE("timeline: the label of an action has no script syntax") {
          {std::pair("remove S2 when-ready", "remove S2"), std::pair("fsync S5 50ms", ""),
           std::pair("partition {S1} {S2 S3 S4 S5}", "partition")}) {
         HeadlessScreen screen;
-        screen.Play(std::string("timeout S1\nrun 500ms\n") + line + "\nrun 100ms\n");
+        const std::string script = std::string("timeout S1\nrun 500ms\n") + line + "\nrun 100ms\n";
+        screen.Play(script);
         screen.Frame();
-        INFO(std::string(line));
-        CHECK(screen.ShowsText(label));
+        INFO(script);
+        const bool has_label = *label == '\0' || screen.ShowsText(label);
+        CHECK(has_label);
         for (const char* syntax : {"when-ready", "fsync", "partition {"})
             CHECK_FALSE(screen.ShowsText(syntax));
     }
