@@ -460,7 +460,7 @@ void DescribeLessons(Form& form) {
     for (const raft::course::LessonTopic& topic : raft::course::LessonTopics())
         DescribeChapter(form, topic, next_lesson);
     form.DrawnArea(form.view.theme.spacing.medium);
-    form.Note(_("The core lessons cover §5 of the Raft paper."));
+    form.Note(_("The core lessons cover §5 of the Raft paper, and take about an hour."));
 }
 
 void DescribePractice(Form& form) {

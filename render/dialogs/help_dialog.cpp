@@ -178,6 +178,7 @@ std::vector<LegendRow> LogRows(const Theme& theme) {
         {kSnapshotBlock, _("A snapshot replaces the entries up to its last index with the state "
                            "that they produce.")},
         {kFoldedEntries, _("A block such as \"×6\" stands for six older entries.")},
+        {kReplacingEntry, _("An entry with a red corner has just replaced another one.")},
         {kProgress, _("Below a log, the dot is the leader's matchIndex for it, and the triangle "
                       "its nextIndex.")},
         {kComparison, _("The outlined entries were compared. A check means that the request "

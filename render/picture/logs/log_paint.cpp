@@ -67,25 +67,37 @@ std::vector<std::string> NamesOfLostEntries(const View& view, const raft::Log& e
     if (view.Shows(Part::kTerms) && earlier_log.At(lost.back()).term == term) {
         names.push_back(view.translator.Say(
             _("{entries} of term {term}"), {{"entries", entries}, {"term", std::to_string(term)}}));
+        if (lost.size() == 1) names.push_back(CellOf(view, earlier_log.At(lost.front())).term_name);
     }
     names.push_back(entries);
     return names;
 }
 
-// Names the entries that `log` has just lost, after its last entry: "← replaced x=2".
+// Names the entries that `log` has just lost, after its last entry: "← replaced x=2". If other
+// entries lie in between, the red corner of the replacement takes the place of the arrow.
 void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
     const LogRowLayout& row = log.row_layout;
     const raft::Log& current = log.server->node().log();
     const std::vector<Index> lost = row.earlier.LostIndexes(current);
     if (lost.empty()) return;
     const Index end = row.first_index + row.column_count;
-    const Vec2 at{ColumnLeftX(row, Clamp(current.last_index() + 1, row.first_index, end)) +
-                      scene.font_size * 0.6F,
-                  row.top_left.y + row.cell_height / 2};
+    Vec2 at{ColumnLeftX(row, Clamp(current.last_index() + 1, row.first_index, end)) +
+                scene.font_size * 0.6F,
+            row.top_left.y + row.cell_height / 2};
+    const bool is_adjacent = lost.back() >= current.last_index();
+    if (!is_adjacent) {
+        const float size = scene.font_size * 0.6F;
+        DrawReplacedMark(canvas, view.theme, at - Vec2{0, size / 2}, size);
+        at.x += size * 1.25F;
+    }
     const float width = scene.notes_right - at.x;
     const std::string verb =
         view.Say(lost.front() <= current.last_index() ? _("replaced", "before a command")
                                                       : _("lost", "before a command"));
+    const std::string subject =
+        is_adjacent
+            ? "←"
+            : view.translator.Say(_("entry {index}"), {{"index", std::to_string(lost.front())}});
     const TextStyle large{
         view.theme.alarm,
         Clamp(std::floor(row.cell_height * 0.42F), scene.font_size, 1.4F * scene.font_size),
@@ -97,8 +109,11 @@ void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const
     };
     for (const std::string& name :
          NamesOfLostEntries(view, *row.earlier.log, lost, row.fonts.size > 0)) {
-        const std::string line = raft::Join(std::array<std::string, 3>{"←", verb, name}, " ");
+        const std::string line = raft::Join(std::array{subject, verb, name}, " ");
         if (const auto style = fit(line)) return DrawWithSubscripts(canvas, at, line, *style);
+        const std::string short_line = raft::Join(std::array{verb, name}, " ");
+        if (const auto style = fit(short_line))
+            return DrawWithSubscripts(canvas, at, short_line, *style);
         const auto verb_style = fit(verb);
         const auto name_style = fit(name);
         if (!verb_style || !name_style || row.cell_height < 2 * scene.font_size) continue;

@@ -32,7 +32,7 @@ constexpr float kShortCommandPitch = 2.3F;     // Enough for "x=1".
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
 constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
-constexpr float kLossNoteWidth = 4.9F;         // For "replaced", above the name of an entry.
+constexpr float kLossNoteWidth = 5.6F;         // For "replaced", above the name of an entry.
 constexpr float kFigureFooterHeight = 1.2F;    // The line below the rows of a figure.
 constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
 constexpr float kFoldedGridColumnCount = 9;    // The same for logs that do not fit.

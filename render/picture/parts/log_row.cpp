@@ -150,13 +150,6 @@ bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
     return index > other.last_index() || AreDifferent(log.At(index), other.At(index));
 }
 
-// Folds down a corner of the entry in `box`, which has replaced another one.
-void DrawReplacedMark(Canvas& canvas, const Theme& theme, const Rect& box) {
-    const float size = std::min(box.width(), box.height()) * 0.28F;
-    canvas.Polygon(std::array{box.min, box.min + Vec2{size, 0}, box.min + Vec2{0, size}},
-                   theme.alarm);
-}
-
 // Draws the entries that a snapshot replaced as one block, from x = `left`.
 void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout, float left) {
@@ -318,6 +311,10 @@ bool AreDifferent(const raft::Entry& a, const raft::Entry& b) {
     return a.term != 0 && b.term != 0 && (a.term != b.term || !SameContent(a, b));
 }
 
+void DrawReplacedMark(Canvas& canvas, const Theme& theme, Vec2 corner, float size) {
+    canvas.Polygon(std::array{corner, corner + Vec2{size, 0}, corner + Vec2{0, size}}, theme.alarm);
+}
+
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box) {
     canvas.FillRect(box, std::min(box.width(), box.height()) * kEntryCornerRadius,
                     theme.track_fill.WithAlpha(0.55F));
@@ -475,7 +472,10 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
         }
         const EntryCell cell = CellOf(view, node, index);
         if (!DrawEntry(canvas, theme, cell, box, layout.fonts)) ++truncated_count;
-        if (layout.earlier.IsLost(log, index)) DrawReplacedMark(canvas, theme, box);
+        if (layout.earlier.IsLost(log, index)) {
+            DrawReplacedMark(canvas, theme, box.min, std::min(box.width(), box.height()) * 0.28F);
+            NoteShown(view, LegendMark::kReplacingEntry);
+        }
         NoteMarksOfEntry(view, cell);
     }
     const Index commit = view.Shows(raft::sim::ScreenPart::kCommit) ? node.commit_index() : 0;

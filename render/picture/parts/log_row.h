@@ -115,6 +115,8 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, ra
 [[nodiscard]] std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
                                              const LogRowLayout& layout, float left);
 
+// Draws the red triangle in the top left `corner` of an entry that has replaced another one.
+void DrawReplacedMark(Canvas& canvas, const Theme& theme, Vec2 corner, float size);
 // Draws the place of entries that a log does not have.
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
 // Returns whether two entries are known to differ. An imported trace may not show an entry.

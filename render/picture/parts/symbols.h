@@ -57,6 +57,7 @@ enum class LegendMark : std::uint8_t {
     kCommitIndex,
     kUnsavedEntry,
     kSkippedEntry,
+    kReplacingEntry,
     kDamagedEntry,
     kSnapshotBlock,
     kFoldedEntries,

@@ -389,6 +389,12 @@ TEST_CASE(
                 CHECK_MESSAGE((&other == &message || !other.box.Inset(1).Overlaps(message.box)),
                               raft::NameOf(message.symbol.type), " at ", message.box.min.x, ", ",
                               message.box.min.y);
+            // It may step aside for another, but can still be told to belong to its link.
+            if (message.message != nullptr && !message.is_stopped) {
+                const Lane link = LinkOf(ring.layout, SlotOf(view.cluster, message.message->from),
+                                         SlotOf(view.cluster, message.message->to));
+                CHECK(DistanceTo(link, message.box.center()) < 2 * ring.layout.node_radius);
+            }
             for (const Shape& shape : paper.shapes()) {
                 // The line's height includes room above and below the letters.
                 const Rect ink = shape.bounds.Inset(0.2F * shape.bounds.height());

@@ -382,6 +382,14 @@ TEST_CASE("logs: a question that opens a script does not show what was deleted b
     CHECK_FALSE(DrawnLogs(screen).RedText("z=2"));
 }
 
+TEST_CASE("logs: no arrow points at an entry that has replaced nothing") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 2\nhold timers\ngiven S1 term 2 vote S1 role leader log [2:a=1 2:b=2]\n"
+        "given S2 term 1 log [1:x=1]\nheartbeat S1\nrun until log S2 [2 2]\n");
+    CHECK(DrawnLogs(screen).canvas.HasText("entry 1 replaced x=1"));
+}
+
 TEST_CASE("logs: once different entries are applied, only the servers that did so are marked") {
     HeadlessScreen screen;
     screen.Play(
