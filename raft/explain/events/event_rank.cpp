@@ -42,7 +42,9 @@ struct Ranker {
         using enum LogReason;
         const LogReason reason = event.reason;
         if (IsNoopOnDemand(reason)) return 8;
-        return reason == kConflict || reason == kDropped || reason == kKept ? 6 : 0;
+        // An overwrite matters more than the step-down that the same request may cause.
+        if (reason == kConflict) return 9;
+        return reason == kDropped || reason == kKept ? 6 : 0;
     }
     int operator()(const ProgressJudged& event) const {
         using enum ProgressReason;
