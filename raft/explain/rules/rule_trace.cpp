@@ -1219,7 +1219,7 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find_event, const Cl
             _("An imported trace does not record which rules a server applied.").In(language);
     } else if (event == nullptr) {
         if (cluster.leader().has_value()) trace.handler = FindRuleHandler("leader");
-        trace.note = _("Step through the run to see which rule each server applies.").In(language);
+        trace.note = _("Step through the run to see which rule each server uses.").In(language);
     } else {
         const EventLookup find_past_event =
             [&, last_event_id = std::max(cluster.last_event(), event->id)](EventId id) {
