@@ -2,6 +2,7 @@
 // For a figure without a legend, it chooses the arrows that stand for messages and votes.
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <set>
 #include <tuple>
@@ -442,6 +443,15 @@ float AreaOnCluster(const RingScene& scene, const Rect& box) {
     return depth * box.width();
 }
 
+// Returns whether `symbol`, moved by `offset`, and `other` would have changed places on their lane.
+bool LooksReordered(const SceneMessage& symbol, Vec2 offset, const SceneMessage& other) {
+    if (other.lane.from != symbol.lane.from || other.lane.to != symbol.lane.to) return false;
+    const bool is_ahead =
+        std::pair(symbol.fraction, other.id) > std::pair(other.fraction, symbol.id);
+    const Vec2 lead = symbol.placement.center + offset - other.placement.center;
+    return (Dot(lead, symbol.placement.direction) > 0) != is_ahead;
+}
+
 // Slides each symbol along its own lane, by as little as takes it off the symbols placed so far.
 // Unless `avoids_all` is set, a symbol avoids only those on its lane or of the same RPC and
 // requester, since avoiding one that crosses its lane would make it jump during playback.
@@ -456,9 +466,12 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
     for (SceneMessage& symbol : scene.messages) {
         if (symbol.message != nullptr || avoids_all) symbols.push_back(&symbol);
     }
-    // A short lane has the fewest places, so its symbol chooses first.
+    // A short lane has the fewest places, so its symbols choose first. Those that follow must make
+    // way toward the receiver or, if they are held, toward the sender.
     std::ranges::stable_sort(symbols, {}, [](const SceneMessage* symbol) {
-        return std::lround(Distance(symbol->lane.from, symbol->lane.to));
+        return std::tuple(std::lround(Distance(symbol->lane.from, symbol->lane.to)),
+                          symbol->placement.held ? -symbol->fraction : symbol->fraction,
+                          ~symbol->id);
     });
     for (SceneMessage* const symbol : symbols) {
         const auto offset_to = [&](float fraction) {
@@ -470,6 +483,8 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
             float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
             for (const SceneMessage* const other : symbols) {
                 if (other == symbol) break;
+                if (LooksReordered(*symbol, offset, *other))
+                    return std::numeric_limits<float>::max();
                 const Rect other_bounds = other->bounds();
                 if (!other_bounds.Overlaps(box)) continue;
                 const Rect common = Intersection(other_bounds, box);

@@ -389,6 +389,13 @@ TEST_CASE(
                 CHECK_MESSAGE((&other == &message || !other.box.Inset(1).Overlaps(message.box)),
                               raft::NameOf(message.symbol.type), " at ", message.box.min.x, ", ",
                               message.box.min.y);
+            for (const SceneMessage& later : ring.messages) {
+                if (later.lane.from != message.lane.from || later.lane.to != message.lane.to ||
+                    later.id <= message.id || later.fraction > message.fraction)
+                    continue;
+                CHECK(Dot(message.box.center() - later.box.center(), message.placement.direction) >
+                      -0.5F);
+            }
             // It may step aside for another, but can still be told to belong to its link.
             if (message.message != nullptr && !message.is_stopped) {
                 const Lane link = LinkOf(ring.layout, SlotOf(view.cluster, message.message->from),
