@@ -156,7 +156,10 @@ void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
     MessagePlacement placement = symbol.placement;
     // The messages at a cut were sent at different times, so their number tells nothing.
     if (symbol.is_stopped) placement.count = 1;
-    const Rect box = DrawMessage(canvas, view.theme, symbol.symbol, placement);
+    // There, an entry without room for its command would be read as such a number.
+    MessageSymbol look = symbol.symbol;
+    if (symbol.is_stopped && placement.command_font_size == 0) look.cells.clear();
+    const Rect box = DrawMessage(canvas, view.theme, look, placement);
     if (symbol.is_in_flight) {
         const Rect outline = box.Inset(-0.4F * placement.size);
         const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
