@@ -68,9 +68,8 @@ std::optional<CommandText> DrawStacked(Canvas& canvas, const Theme& theme, const
     const TextStyle style{theme.text_on_term,
                           std::min(term_size, std::max(command->font_size, fonts.size)),
                           FontKind::kRegular, Align::kCenter};
-    const bool has_name =
-        !cell.term_name.empty() &&
-        canvas.MeasureText(cell.term_name, style).x + kShortenedTextMargin <= width;
+    const bool has_name = !cell.term_name.empty() &&
+                          canvas.MeasureText(cell.term_name, style).x + style.size / 2 <= width;
     canvas.Text(box.center() - Vec2{0, line_height * 0.47F}, has_name ? cell.term_name : number,
                 style);
     DrawCommand(canvas, theme, cell, *command, box.center() + Vec2{0, term_size * 0.45F});
