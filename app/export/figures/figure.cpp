@@ -877,9 +877,14 @@ class FigureLayout {
             render::DisplayList& drawing = *panels.emplace_back(std::move(panel_result.value()));
             hit_areas_.push_back(HitAreasOf(panel));
             panel.annotations = AnnotationsIn(unplaced_annotations);
+            // Slides use the color of the pointer. Where faults are labeled in red, a red mark
+            // would be read as one.
+            const render::Color color = panel.is_slide          ? theme_.accent
+                                        : panel.labels_in_place ? theme_.text
+                                                                : theme_.alarm;
             const auto missed_annotations =
                 views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
-                                shot.run->cluster(), ui_.language);
+                                shot.run->cluster(), ui_.language, color);
             std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;

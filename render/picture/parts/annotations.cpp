@@ -1339,12 +1339,10 @@ std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server) {
 
 std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList& display_list,
                                         float width, const FigurePanel& panel,
-                                        const raft::sim::Cluster& cluster,
-                                        raft::Language language) {
-    // Where faults are labeled in red, a red mark would be read as one.
+                                        const raft::sim::Cluster& cluster, raft::Language language,
+                                        Color color) {
     Theme theme = ui_context.theme;
-    if (panel.labels_in_place) theme.alarm = theme.text;
-    if (panel.is_slide) theme.alarm = theme.accent;
+    theme.alarm = color;
     const UiContext inked_context{theme, ui_context.fonts};
     Annotator annotator(inked_context, display_list, width, panel, language,
                         ui_context.theme.alarm);

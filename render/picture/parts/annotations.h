@@ -69,12 +69,12 @@ struct FigureSettings {
 // REQUIRES: `view.report` is set.
 [[nodiscard]] std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server);
 
-// Adds `panel.annotations` to `display_list`, which holds one panel of `cluster` that is `width`
-// wide. Texts go where they cover nothing. Returns the annotations that were left out because the
-// panel does not show one of their targets.
+// Adds `panel.annotations`, in `color`, to `display_list`, which holds one panel of `cluster` that
+// is `width` wide. Texts go where they cover nothing. Returns the annotations that were left out
+// because the panel does not show one of their targets.
 [[nodiscard]] std::vector<const raft::sim::Annotation*> Annotate(
     const UiContext& ui_context, DisplayList& display_list, float width, const FigurePanel& panel,
-    const raft::sim::Cluster& cluster, raft::Language language);
+    const raft::sim::Cluster& cluster, raft::Language language, Color color);
 
 // Calls `draw`, and draws `AppState::annotations` over what it has drawn into the current window.
 // `theme` is that of the picture, which large text may have made smaller than `view.theme`.
