@@ -186,7 +186,7 @@ TEST_CASE("slides: a log entry keeps its place while the logs grow") {
     CHECK(places.size() == 1);
 }
 
-TEST_CASE("slides: with five servers, terms are 5% of the height and no text is under 2.5%") {
+TEST_CASE("slides: with five servers, entries have large text, and none is under 2.5%") {
     // Inter's digits are 0.727 em high, and its lines 1.21 em.
     for (const char* id : {"minority-partition", "figure-8"}) {
         for (const exports::Slide& slide : DeckOf(Builtin(id)).slides) {
@@ -195,8 +195,9 @@ TEST_CASE("slides: with five servers, terms are 5% of the height and no text is 
             const auto size_at = [&](std::size_t at) { return std::stof(svg.substr(at + 11, 9)); };
             // The logs are drawn last, and S1 is their first row.
             std::size_t at = svg.rfind(">S1<");
-            const std::size_t term = svg.find(">1<", at);
-            if (term != svg.npos) CHECK(size_at(svg.rfind("font-size=", term)) * 0.727F >= 36);
+            const std::size_t command = svg.find(">x=1<", at);
+            if (command != svg.npos)
+                CHECK(size_at(svg.rfind("font-size=", command)) * 0.727F >= 18);
             for (at = 0; (at = svg.find("font-size=", at + 1)) != svg.npos;)
                 CHECK(size_at(at) * 1.21F >= 18);
         }

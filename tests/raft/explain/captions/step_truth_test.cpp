@@ -492,6 +492,12 @@ TEST_CASE("steps: reasons that random runs seldom have are true") {
                      "a retry of entry 2"));
 }
 
+TEST_CASE("steps: a violation is told") {
+    CHECK(HasSubstring(AuditedCaptions("break election-quorum-2; partition {S1} {S2 S3} {S4 S5}; "
+                                       "timeout S2; timeout S4; run 50ms"),
+                       "Election Safety"));
+}
+
 TEST_CASE("steps: more uncommitted writes than a fact log remembers are told in full") {
     std::string writes = "isolate S1; ";
     for (int i = 0; i < 70; ++i) writes += "put x " + std::to_string(i) + " to S1; ";
