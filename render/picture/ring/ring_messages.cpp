@@ -5,6 +5,7 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 #include <unordered_map>
 #include <utility>
@@ -452,16 +453,68 @@ bool LooksReordered(const SceneMessage& symbol, Vec2 offset, const SceneMessage&
     return (Dot(lead, symbol.placement.direction) > 0) != is_ahead;
 }
 
-// Slides each symbol along its own lane, by as little as takes it off the symbols placed so far.
-// Unless `avoids_all` is set, a symbol avoids only those on its lane or of the same RPC and
-// requester, since avoiding one that crosses its lane would make it jump during playback.
-void SpreadMessages(RingScene& scene, bool avoids_all) {
+// Returns how much `symbol`, moved by `offset`, would cover. Unless `avoids_all` is set, this
+// counts only those of `others` that are on its lane or of the same RPC and requester, since
+// avoiding one that crosses its lane would make it jump during playback.
+float CoveredArea(const RingScene& scene, const SceneMessage& symbol, Vec2 offset,
+                  std::span<SceneMessage* const> others, bool avoids_all) {
+    constexpr float kSymbolGap = 2;  // In pixels.
+    const Rect bounds = symbol.bounds();
+    const Rect box = Rect{bounds.min + offset, bounds.max + offset}.Inset(-kSymbolGap);
+    float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
+    for (const SceneMessage* const other : others) {
+        if (other == &symbol) continue;
+        if (LooksReordered(symbol, offset, *other)) return std::numeric_limits<float>::max();
+        const Rect other_bounds = other->bounds();
+        if (!other_bounds.Overlaps(box)) continue;
+        const Rect common = Intersection(other_bounds, box);
+        if (avoids_all || other->lane.from == symbol.lane.from ||
+            (other->symbol.type == symbol.symbol.type &&
+             RequesterOf(*other) == RequesterOf(symbol)))
+            area += common.width() * common.height();
+    }
+    return area;
+}
+
+// Returns the least offset along its lane that takes `symbol` off `others`, as far as any does.
+Vec2 FreeOffset(const RingScene& scene, const SceneMessage& symbol,
+                std::span<SceneMessage* const> others, bool avoids_all) {
     constexpr int kPlaces = 24;
     constexpr int kRows = 25;
-    constexpr float kSymbolGap = 2;  // In pixels.
     const auto alternate = [](int i) {
         return std::trunc(static_cast<float>(i % 2 == 0 ? i : -i) / 2);
     };
+    Vec2 best{};
+    float least_area = CoveredArea(scene, symbol, best, others, avoids_all);
+    // A lane may be too short for its symbols. They then use the link from rim to rim, and stand
+    // beside it only if that is full.
+    const float length = std::max(Distance(symbol.lane.from, symbol.lane.to), 1.0F);
+    const bool may_overrun = avoids_all && !symbol.is_stopped && symbol.message != nullptr;
+    const float overrun = may_overrun ? scene.layout.node_radius / 2 / length : 0;
+    const Vec2 along = symbol.placement.direction * (symbol.placement.size / 4);
+    for (int row = 1; row <= (avoids_all ? kRows : 1) && least_area > 0; ++row) {
+        for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
+            const float fraction = symbol.fraction + alternate(i) / kPlaces * (1 + overrun);
+            if (fraction < -overrun || fraction > 1 + overrun) continue;
+            const Vec2 offset = PointOn(symbol.lane, fraction) -
+                                PointOn(symbol.lane, symbol.fraction) +
+                                Vec2{-along.y, along.x} * alternate(row);
+            const float area = CoveredArea(scene, symbol, offset, others, avoids_all);
+            if (area >= least_area) continue;
+            best = offset;
+            least_area = area;
+        }
+    }
+    return best;
+}
+
+void Shift(SceneMessage& symbol, Vec2 offset) {
+    symbol.placement.center = symbol.placement.center + offset;
+    symbol.box = {symbol.box.min + offset, symbol.box.max + offset};
+}
+
+// Moves the symbols off each other and, with `avoids_all`, off the servers and their labels.
+void SpreadMessages(RingScene& scene, bool avoids_all) {
     std::vector<SceneMessage*> symbols;
     for (SceneMessage& symbol : scene.messages) {
         if (symbol.message != nullptr || avoids_all) symbols.push_back(&symbol);
@@ -473,50 +526,16 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
                           symbol->placement.held ? -symbol->fraction : symbol->fraction,
                           ~symbol->id);
     });
-    for (SceneMessage* const symbol : symbols) {
-        const auto offset_to = [&](float fraction) {
-            return PointOn(symbol->lane, fraction) - PointOn(symbol->lane, symbol->fraction);
-        };
-        const Rect bounds = symbol->bounds();
-        const auto covered_area = [&](Vec2 offset) {
-            const Rect box = Rect{bounds.min + offset, bounds.max + offset}.Inset(-kSymbolGap);
-            float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
-            for (const SceneMessage* const other : symbols) {
-                if (other == symbol) break;
-                if (LooksReordered(*symbol, offset, *other))
-                    return std::numeric_limits<float>::max();
-                const Rect other_bounds = other->bounds();
-                if (!other_bounds.Overlaps(box)) continue;
-                const Rect common = Intersection(other_bounds, box);
-                if (avoids_all || other->lane.from == symbol->lane.from ||
-                    (other->symbol.type == symbol->symbol.type &&
-                     RequesterOf(*other) == RequesterOf(*symbol)))
-                    area += common.width() * common.height();
-            }
-            return area;
-        };
-        Vec2 best{};
-        float least_area = covered_area(best);
-        // A lane may be too short for its symbols. They then use the link from rim to rim, and
-        // stand beside it only if that is full.
-        const float length = std::max(Distance(symbol->lane.from, symbol->lane.to), 1.0F);
-        const bool may_overrun = avoids_all && !symbol->is_stopped && symbol->message != nullptr;
-        const float overrun = may_overrun ? scene.layout.node_radius / 2 / length : 0;
-        const Vec2 along = symbol->placement.direction * (symbol->placement.size / 4);
-        const int row_count = avoids_all ? kRows : 1;
-        for (int row = 1; row <= row_count && least_area > 0; ++row) {
-            for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
-                const float fraction = symbol->fraction + alternate(i) / kPlaces * (1 + overrun);
-                const Vec2 offset = offset_to(fraction) + Vec2{-along.y, along.x} * alternate(row);
-                if (fraction < -overrun || fraction > 1 + overrun ||
-                    covered_area(offset) >= least_area)
-                    continue;
-                best = offset;
-                least_area = covered_area(best);
-            }
-        }
-        symbol->placement.center = symbol->placement.center + best;
-        symbol->box = {symbol->box.min + best, symbol->box.max + best};
+    std::vector<Vec2> offsets(symbols.size());
+    for (std::size_t i = 0; i < symbols.size(); ++i) {
+        offsets[i] = FreeOffset(scene, *symbols[i], std::span(symbols).first(i), avoids_all);
+        Shift(*symbols[i], offsets[i]);
+    }
+    // An early symbol may have taken the only place of a later one, and now chooses again.
+    for (std::size_t i = 0; i < symbols.size() && avoids_all; ++i) {
+        if (CoveredArea(scene, *symbols[i], {}, symbols, avoids_all) == 0) continue;
+        Shift(*symbols[i], offsets[i] * -1);
+        Shift(*symbols[i], FreeOffset(scene, *symbols[i], symbols, avoids_all));
     }
 }
 
