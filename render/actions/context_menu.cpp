@@ -451,7 +451,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
             {.title = view.Say(_("Type this command")), .rows = {{.label = sim::Print(command)}}}};
 }
 
-void DrawPointer(const View& view, Vec2 tip, bool is_pressed) {
+void DrawMouseCursor(const View& view, Vec2 tip, bool is_pressed) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     if (is_pressed) canvas.Disc(tip, 16 * theme.scale, theme.accent.WithAlpha(0.35F));
@@ -637,16 +637,16 @@ void DrawShownStep(const View& view) {
                              lesson_layout.illustration_area.max.y};
     for (std::size_t i = 0; i < lesson_layout.choice_centers.size(); ++i) {
         if (narration.choices[i].option_command != command) continue;
-        return DrawPointer(view,
-                           pointer_between(rest_position, lesson_layout.choice_centers[i],
-                                           progress / kRowReachedAt),
-                           progress > kRowClickedAt);
+        return DrawMouseCursor(view,
+                               pointer_between(rest_position, lesson_layout.choice_centers[i],
+                                               progress / kRowReachedAt),
+                               progress > kRowClickedAt);
     }
     const auto [position, menu, chosen_row] = MenuWith(view, command);
     if (progress < kMenuOpensAt)
-        return DrawPointer(view,
-                           pointer_between(rest_position, position, progress / kPointerArrivesAt),
-                           progress > kPointerArrivesAt);
+        return DrawMouseCursor(
+            view, pointer_between(rest_position, position, progress / kPointerArrivesAt),
+            progress > kPointerArrivesAt);
     const Vec2 size = MenuSize(view, menu);
     ImGui::SetNextWindowPos(ToImgui(MenuBox(view, size, position).min));
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
@@ -661,10 +661,10 @@ void DrawShownStep(const View& view) {
     }
     ImGui::EndTooltip();
     ImGui::PopStyleVar();
-    DrawPointer(view,
-                pointer_between(position, row_position,
-                                (progress - kMenuOpensAt) / (kRowReachedAt - kMenuOpensAt)),
-                progress > kRowClickedAt);
+    DrawMouseCursor(view,
+                    pointer_between(position, row_position,
+                                    (progress - kMenuOpensAt) / (kRowReachedAt - kMenuOpensAt)),
+                    progress > kRowClickedAt);
 }
 
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {
