@@ -171,8 +171,9 @@ class Walk {
 
   async #goHome(path) {
     const isHome = () => this.#here.page.startsWith('start') && !this.#here.dialog;
-    // Present mode has no logo, and its Exit is in the place of Menu.
-    for (const key of ['close', 'home', 'menu', 'home']) {
+    // The first click outside a dialog on the canvas only closes it. Present mode has no logo, and
+    // its Exit is in the place of Menu.
+    for (const key of ['close', 'home', 'home', 'menu', 'home']) {
       if (isHome()) return;
       await this.#press(key);
     }
