@@ -309,14 +309,14 @@ void DrawPointer(Canvas& canvas, const Theme& theme, const Rect& box, float corn
 
 void PointIfSubject(const View& view, Canvas& canvas, const Target& target, const Rect& box,
                     float corner_radius) {
-    Theme theme = view.theme;
-    const Narration& page = view.app_state.narration;
-    const bool is_wrong = std::ranges::count(page.wrong_targets, target) > 0;
     // Among the things that can be chosen, a subject would be taken for a choice.
     const bool is_subject =
         view.IsHighlighted(target) && !(target.kind == TargetKind::kServer && view.AsksForTarget());
     // `DrawPageControls` points at the target of an action.
     if (!(view.IsSelected(target) || is_subject) || IsActionTarget(view, target)) return;
+    const Narration& page = view.app_state.narration;
+    const bool is_wrong = std::ranges::count(page.wrong_targets, target) > 0;
+    Theme theme = view.theme;
     if (is_wrong) theme.accent = theme.alarm;
     DrawPointer(canvas, theme, box, corner_radius);
     NoteShown(view, LegendMark::kPointer);
