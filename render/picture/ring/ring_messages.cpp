@@ -476,7 +476,8 @@ float CoveredArea(const RingScene& scene, const SceneMessage& symbol, Vec2 offse
     return area;
 }
 
-// Returns the least offset along its lane that takes `symbol` off `others`, as far as any does.
+// Returns a small offset that takes `symbol` off `others`, or else the one at which it covers the
+// least. It is along the lane or, with `avoids_all`, may be beside it.
 Vec2 FreeOffset(const RingScene& scene, const SceneMessage& symbol,
                 std::span<SceneMessage* const> others, bool avoids_all) {
     constexpr int kPlaces = 24;
@@ -557,6 +558,12 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
+const char* VoteName(const View& view, bool is_granted, bool is_pre_vote) {
+    return view.Say(!is_granted   ? _("denial", "an arrow")
+                    : is_pre_vote ? _("pre-vote", "an arrow")
+                                  : _("vote", "an arrow"));
+}
+
 // Returns what the picture calls a message of this kind.
 std::string NameOf(const View& view, const MessageSymbol& symbol) {
     using enum raft::MessageType;
@@ -564,9 +571,7 @@ std::string NameOf(const View& view, const MessageSymbol& symbol) {
         return symbol.is_routine ? view.Say(_("heartbeat", "an arrow")) : raft::NameOf(symbol.type);
     if (symbol.type != kRequestVoteReply && symbol.type != kPreVoteReply)
         return view.Say(symbol.is_success ? _("success", "a reply") : _("rejection", "a reply"));
-    return view.Say(!symbol.is_success             ? _("denial", "an arrow")
-                    : symbol.type == kPreVoteReply ? _("pre-vote", "an arrow")
-                                                   : _("vote", "an arrow"));
+    return VoteName(view, symbol.is_success, symbol.type == kPreVoteReply);
 }
 
 // Returns how badly a name in `box` would fit beside `owner`: the number of links through it, or
@@ -620,9 +625,7 @@ void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
 
 NamedArrow VoteArrow(const View& view, raft::NodeId candidate, bool is_granted, bool is_in_flight) {
     const bool is_pre_vote = RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate;
-    std::string name = view.Say(!is_granted   ? _("denial", "an arrow")
-                                : is_pre_vote ? _("pre-vote", "an arrow")
-                                              : _("vote", "an arrow"));
+    std::string name = VoteName(view, is_granted, is_pre_vote);
     if (is_in_flight) name = view.translator.Say(_("{answer} in flight"), {{"answer", name}});
     return {name, is_granted ? view.theme.success : view.theme.alarm, is_in_flight};
 }
