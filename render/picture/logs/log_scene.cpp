@@ -972,7 +972,7 @@ class LogLayouter {
     const bool is_printed_ = style_.shared_log_columns != nullptr && columns_.slide_size.x == 0;
     bool is_about_progress_ = false;  // matchIndex and nextIndex are the subject, and so are large.
     float tallies_height_ = 0;
-    float term_font_size_ = 0;  // The least for a term that is alone in its cell; 0 for any.
+    float term_font_size_ = 0;  // See `PitchForTerms`; 0 if the columns need no room for it.
     bool shows_commands_ = true;
     float title_height_ = 0;   // 0 if there is no title.
     float footer_height_ = 0;  // 0 if there is no footer.
