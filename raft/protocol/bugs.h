@@ -3,6 +3,15 @@
 //
 // Search for an enumerator to find the line that injects its bug. assets/data/bugs.json describes
 // each bug.
+//
+// To add a bug:
+//
+// 1. Add an enumerator, and break the rule behind `HasBug`. Keep that guard on a line of its own
+//    and move a longer body to bugs.cpp, so that the handler still reads like the rule.
+// 2. Describe the bug in assets/data/bugs.json and assets/data/rule_changes.json, whose keys
+//    raft/sim/script/bug_table.h explains.
+// 3. If the bug changes how clients are answered, also implement it in
+//    raft/verify/model_check/replica.cpp. The model checker does not use the simulator's clients.
 #pragma once
 
 #include <bitset>

@@ -524,6 +524,10 @@ struct LeaseTaken {
     bool operator==(const LeaseTaken&) const = default;
 };
 
+// A new event needs a kind in `kEventKinds` (raft/sim/types/print.h), a sentence, a table of its
+// reasons, a step in the Rules panel and JSON fields; search for LeaseTaken to see an example. It
+// counts as routine until raft/explain/events/event_rank.cpp ranks it, and becomes a milestone only
+// if `FactLog::AddNodeEvent` handles it.
 using NodeEvent = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,
                                LeaderChanged, TimerRestarted, AppendJudged, LogChanged,
                                ProgressJudged, CommitAdvanced, CommitHeldBack, ConfigurationChanged,

@@ -110,6 +110,16 @@ struct ReadIndexReply {
     bool operator==(const ReadIndexReply&) const = default;
 };
 
+// The compiler reports most places that a new message type must be added to, but not these:
+//
+// - Its symbol (`DrawRequest` and `MarkOf` in render/picture/parts/symbols.cpp), and the symbol's
+//   row in the legend (render/dialogs/help_dialog.cpp). Otherwise it looks like an AppendEntries.
+// - The fields that the picture shows (`RpcFieldTexts` in render/picture/parts/annotations.cpp).
+// - Its step in the Rules panel (`RuleTracer::Send` in raft/explain/rules/rule_trace.cpp).
+// - The generators of random messages in tests/raft/protocol/any_message_test.cpp and
+//   tests/raft/sim/random_values.cpp.
+//
+// Search for TimeoutNow to see a complete example.
 using MessageBody =
     std::variant<RequestVote, RequestVoteReply, AppendEntries, AppendEntriesReply, InstallSnapshot,
                  InstallSnapshotReply, TimeoutNow, ReadIndex, ReadIndexReply>;

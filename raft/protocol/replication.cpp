@@ -82,7 +82,7 @@ void Node::SendHeartbeat(Progress& progress) {
     } else if (progress.unacked_last_index != 0) {
         // Without pipelining, the heartbeat retries the request that has had no reply (§5.3), with
         // the entries that were appended since. The requests to a server that stays down stop
-        // growing.
+        // growing, or their total size would be quadratic in the length of the log.
         constexpr Index kGrownSizeMax = 100;
         const Index last_index =
             std::max(progress.unacked_last_index,

@@ -2,6 +2,9 @@
 //
 // `Cluster` is a value: a copy continues from the same time and behaves identically. A run is fully
 // determined by the shape, seed, options, and the commands given with their times.
+//
+// Copies share the storage of their logs (raft/protocol/log.h), so clusters with a common past must
+// stay on one thread.
 #pragma once
 
 #include <cstdint>

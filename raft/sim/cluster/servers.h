@@ -133,6 +133,8 @@ class Servers {
     // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if
     // a timer must fire first. REQUIRES: all servers are idle, and this one is running with no
     // crash armed.
+    // It must have the same effect as the queued path; tests/raft/sim/cluster/position_test.cpp
+    // compares the two in random runs.
     bool TryRunInline(Simulation& sim, Server& server, InputHead input);
     void AdvanceStage(Simulation& sim, Server& server);
     // Reschedules the timer.

@@ -3,6 +3,11 @@
 // Only commands executed through `Cluster::Do` modify it from outside. The components hold no
 // pointer back to it, so that it stays copyable; a method that needs other components takes `sim`
 // as its first argument.
+//
+// A server or client may act only on what it has received. `Node` cannot see the rest of the
+// cluster, but the components here can, and must not decide for a server or client by what they
+// see. tests/raft/sim/cluster/knowledge_test.cpp checks this. Only the user's commands may know
+// more, such as which server leads.
 #pragma once
 
 #include <cstdint>

@@ -103,6 +103,8 @@ struct SpeakerNote {
 };
 
 // `ask "TEXT" [all] [step] [about PART ...]`: asks a question. Its `Choice` commands follow.
+// Lessons, searches and exports test for this struct by name. To add another type of question,
+// search for `sim::Question`; the compiler does not report those places.
 struct Question {
     LocalizedText text{};
     // Several choices may be right; the student must select exactly those.

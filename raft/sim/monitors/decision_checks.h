@@ -7,6 +7,10 @@
 //
 // Each `Judge` function returns null, or what the server did wrong as a verb phrase ("lowered its
 // currentTerm"). These texts are for developers, and are not translated.
+//
+// A change to a rule of the protocol may therefore need the same change here. The checks belong to
+// the simulator, so that a script saved by the fuzzer fails in the same way when it is run. They
+// are off by default, because lessons break rules on purpose.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,9 @@
 //
 // They read the true state of all servers and links, change nothing, and return data. Pass
 // `Cluster::simulation()`. A server named by a parameter must exist, unless stated otherwise.
+//
+// A cause that is stated to the user must come from one of these checks. A time limit decides only
+// when to report a stall, and is no evidence of its cause.
 #pragma once
 
 #include <cstddef>

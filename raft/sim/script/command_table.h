@@ -1,4 +1,17 @@
 // The command table: each command's keyword, help text and forms, and helpers that parsers share.
+//
+// To add a command, follow `Crash` in raft/sim/commands/fault_commands.h and its source file:
+//
+// 1. Write a struct (raft/sim/types/command.h). Its `Do` must make all checks before it changes
+//    anything, because a rejected command has to leave the cluster unchanged.
+// 2. Write its argument list (arguments.h) and its `CommandSpec`, and add that to the file's list,
+//    such as `FaultCommandSpecs`. The parser, printer, completions and help follow from these.
+// 3. For an action, add a `DescriptionOf` to raft/explain/events/command_sentences.cpp, and list
+//    the struct in `DescribeAction`. Otherwise the program aborts when it describes the action.
+// 4. Check whether the `without` clauses of the tasks in assets/scenarios should forbid it. The
+//    fuzzer and the menus use a command only if you add it to them.
+//
+// A query is answered separately in app/session/runs/drive.cpp and render/actions/typed_input.cpp.
 #pragma once
 
 #include <array>

@@ -244,7 +244,10 @@ struct OptionSpec {
 // The minimum timeout and heartbeat interval. Shorter timers would flood the simulation.
 constexpr Micros kMinTimerDuration = 100;
 
-// One entry for each `OptionName`.
+// One entry for each `OptionName`. A row gives `set` its parser, printer, completions and help. A
+// new option also needs a sentence in raft/explain/events/command_sentences.cpp. In
+// raft/verify/fuzz/fuzzer.cpp, `AnyValueOf` decides whether the fuzzer changes it during a run, and
+// `ChooseProtocolOptions` or its neighbors whether a run starts with it.
 inline constexpr OptionSpec kOptions[] = {
     {"election-timeout", OptionName::kElectionTimeout, kElectionTimeoutField,
      RangeSyntax("150ms..300ms", kMinTimerDuration),

@@ -13,6 +13,15 @@
 //
 // Nor do they often make safety depend on what one server remembers across a restart. So every
 // tenth run, of whichever kind it would be, repeats a sequence that does that instead.
+//
+// Judge a change to the generator by bugs that it was not written for: tests/bench/find_bugs.py
+// measures the time to find each mutation, and those in tests/bench/blind_bugs were chosen without
+// reading this file. tests/raft/verify/fuzz/fuzzer_verdicts_test.cpp counts how often each verdict
+// is reached.
+//
+// Runs are independent, so that a seed alone reproduces a failure. Continuing from runs that reach
+// a new abstract state (Gulcan et al., OOPSLA 2025) was tried. It found some hard bugs faster and
+// others more slowly, and gained only if all seeds shared their states.
 
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/sim/monitors/property_verdict.h"

@@ -1,5 +1,9 @@
 // The model of one server: the real `Node` with its disk and state machine. It handles each input
 // atomically, in one move.
+//
+// Because a move includes its disk write, a crash loses at most the write of its own move. Clocks
+// advance only in the moves `kWait` and `kAbort`. In `kWait`, each runs at the highest or lowest
+// rate that the drift bound allows; rates in between are not searched.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,14 @@
 // The answer key for a table of logs: whether Raft can reach it and how, who can be elected, and
 // which entries are safe, open or doomed.
+//
+// Reachability is decided in three stages:
+//
+// 1. The rules of raft/sim/given/given_state.h, which give the simplest reasons.
+// 2. A search over terms (term_search.h), which proposes a history or shows that there is none.
+// 3. A replay of that history on a real cluster (story_writer.h), which must end in the table.
+//
+// "Reachable" therefore depends only on the simulator, and "unreachable" only on the rules and on
+// the argument in term_search.cpp. Every other outcome must be reported as "unknown".
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 // messages of earlier terms. In one term, a majority whose logs are not more up-to-date elects a
 // leader, the leader appends entries, and each other server receives some prefix of its log. Given
 // the leaders and their voters, the servers are independent, so a state of the search holds the set
-// of logs that each server may have. docs/internals/reconstruction.md has the full argument.
+// of logs that each server may have. term_search.cpp has the full argument.
 #pragma once
 
 #include <bitset>
