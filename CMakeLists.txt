@@ -21,6 +21,7 @@ endif()
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile several source files as one unit")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "Source files per unit; 0 means a whole library")
 # -O3 takes much longer to compile.
+# Link-time optimization is off, because every test program would optimize the simulator again.
 string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -1,6 +1,9 @@
 // What the tests need beyond doctest: skipping at run time, golden files, and lists with items.
 //
 // Implemented in tests/main.cpp, which every test program links.
+//
+// A test program fails if one of its assertions never ran, as in a loop over an empty list. The
+// comment "May not run: REASON" exempts the rest of its block.
 #pragma once
 
 #include <doctest/doctest.h>

@@ -1,4 +1,7 @@
 // The only source file that includes CLI11, which must be compiled with exceptions.
+//
+// CLI11 only splits the arguments and lays out the help. Its error messages cannot be translated,
+// so this file writes its own.
 
 #include "app/cli/command_line.h"
 

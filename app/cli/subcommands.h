@@ -2,6 +2,10 @@
 //
 // Exit status: 0 for success, 1 if an expectation failed or a failure was found, and 2 for a usage
 // or I/O error. `explore` exits with 3 if it is undecided.
+//
+// A new subcommand needs a row in subcommands.cpp and a line in the help in window_command.cpp. If
+// it writes a file, it should call `CheckSafeToOverwrite`, and `CheckIncompleteOutput` after a
+// failure, so that a mistaken or failed command destroys no work.
 #pragma once
 
 #include <cstdint>

@@ -2,6 +2,10 @@
 //
 // The build uses the student's Go and `go build -overlay`, so it changes neither the student's
 // folder nor the Go installation.
+//
+// testing/synctest alone does not make a run repeatable, so the overlay also edits copies of the Go
+// runtime's sources (lab/overlay/edits.txt). If the edits do not fit a release of Go, the tester
+// still works, but a run may not repeat. Raftarium contains none of MIT's code.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,7 @@
 // The web front end. app/web/page.js forwards browser events to the functions exported here, and
 // requests a frame when one is due.
+//
+// GLFW is not used, because its web port lacks touch input, input methods and the clipboard.
 #include <GLES3/gl3.h>
 #include <emscripten.h>
 #include <emscripten/html5.h>

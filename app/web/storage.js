@@ -4,6 +4,7 @@
 // visit then blocks forever. Each transaction is therefore committed immediately, and cannot read a
 // file before it writes it. It need not: an autosave has one writer, and the progress in the settings
 // is also merged through localStorage.
+// Emscripten's IDBFS is not used, because the page may be frozen before its transactions finish.
 //
 // When the user leaves, WebKit 2.50 also drops a transaction's puts, but commits its deletes. A file
 // is therefore deleted only after those that were written with it have been stored.

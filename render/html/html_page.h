@@ -1,5 +1,13 @@
-// The part of the web app's screen that is HTML instead of pixels. docs/internals/web.md describes
-// the design. The page only displays this HTML, and reports which control the user has operated.
+// The part of the web app's screen that is HTML instead of pixels.
+//
+// Dear ImGui has no support for screen readers, and text on a canvas cannot be selected, searched
+// or translated. The views therefore also write HTML, in immediate mode; `HtmlLayout` says how it
+// shares the window with the canvas. All logic and all translations stay in C++. app/web/html.js
+// only displays the HTML, and reports which control the user has operated.
+//
+// HTML and pixels must come from one source: a `Form` for a dialog or a page, `PageContentOf` for a
+// lesson, and the picture's own labels for the text view. Every answer needs a button, because a
+// screen reader keeps the letter and digit keys for its own navigation.
 #pragma once
 
 #include <string>

@@ -1,4 +1,8 @@
 // A CPU renderer for Dear ImGui's triangle lists that redraws only what has changed.
+//
+// It draws screenshots and videos, and the window and the web app where there is no GPU. The cost
+// of a frame grows with the area of the triangles that change, even if their pixels stay the same.
+// A view should therefore not animate a large shape for longer than a transition.
 #pragma once
 
 #include <array>

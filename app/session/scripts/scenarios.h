@@ -88,7 +88,8 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
 // ---- Saved runs ----
 
 // Returns `script` after a comment with its checksum, which tells it from a script that a person
-// has written or edited.
+// has written or edited. Save must not replace such a script, because a run lacks its comments and
+// texts.
 [[nodiscard]] std::string MarkAsSavedRun(std::string_view script);
 // Returns whether `text` is an unchanged result of `MarkAsSavedRun`.
 [[nodiscard]] bool IsSavedRun(std::string_view text);

@@ -8,6 +8,9 @@
 // A long question shares scattered words with many documents. A document therefore also scores for
 // the one of its wordings (a title or a keyword phrase) that the query covers best. People also use
 // neighboring concepts loosely, such as "log" for "entry", so a related word is a partial match.
+//
+// If a question finds nothing useful, add its words to search_words.json, or a short wording to the
+// answer's "keywords" in assets/data/faq.json. The ranking parameters have little effect.
 #pragma once
 
 #include <cstddef>

@@ -3,7 +3,8 @@
 // To reach the next page, the runner first simulates ahead to it, then rewinds and replays that
 // stretch as an animation of bounded length. Each page is thus tied to a position in the history.
 // The student's actions during a task replace the author's solution. On other pages they start a
-// side run: a copy of the run that the student controls, and that cannot affect any page.
+// side run: a copy of the run that the student controls, and that cannot affect any page. A branch
+// would not be enough, because `undo`, `prune` or a full history could remove the later pages.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,9 @@
 // The step of a lesson that the student performs (`act`): its targets, and the commands that count.
 //
 // requested_action_test.cpp has a row for each action, so a new one cannot be overlooked here.
+//
+// When the student's command counts, the lesson executes the script's command instead. Later pages
+// thus do not depend on details such as the value that a menu writes.
 #pragma once
 
 #include <cstdint>

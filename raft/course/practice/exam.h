@@ -14,6 +14,8 @@
 namespace raft::course {
 
 // The kinds of exercise that have a multiple-choice form, in the order of the paper.
+// A new topic needs an independent solver in tests/exam/check_answers.py, and its likely shortcuts
+// in tests/exam/try_shortcuts.py.
 inline constexpr std::array kExamTopics = {
     Exercise::kWhoseTimer,      Exercise::kWhatDoesItAnswer, Exercise::kCanThisLogExist,
     Exercise::kWhoCanWin,       Exercise::kWhatMayBeApplied, Exercise::kWhatSurvives,

@@ -1,5 +1,12 @@
 // The scene of the logs: a row per server and a column per index, with the box of every part. One
 // function lays it out for windows, slides and print. Painting, hit tests and tests only read it.
+//
+// A row shows what its server knows: an entry is drawn as committed only up to that server's
+// commitIndex.
+//
+// A new mark needs a field here, its place in log_scene.cpp and its painting in log_paint.cpp. A
+// mark on an entry belongs in render/picture/parts/log_row.cpp. Nothing reports a missing text for
+// screen readers (`LogEntryText` and `WriteLogTable` in render/html/picture_html.cpp).
 #pragma once
 
 #include <cstddef>

@@ -90,6 +90,7 @@ struct RingLayout {
 // Returns the seat of each slot, counted clockwise from the top, such that the servers of each of
 // `sides` are neighbors. With up to eight sides, as few servers as possible leave the seat that has
 // their slot's number. `sides` is empty or has `server_count` elements.
+// The seats must not depend on earlier partitions, or seeking would change the picture of a moment.
 [[nodiscard]] std::vector<std::size_t> SeatsOf(std::size_t server_count,
                                                const std::vector<std::size_t>& sides);
 

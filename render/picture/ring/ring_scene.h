@@ -1,5 +1,10 @@
 // The scene of the cluster picture: every shape and text with its box. It is laid out without Dear
 // ImGui. Painting, hit tests, annotations and tests read it, and change nothing in it.
+//
+// A new text beside a server needs only a line of its label in ring_labels.cpp. A new shape needs a
+// field here, its place in ring_scene.cpp and its painting in ring_paint.cpp. Nothing reports a
+// missing sentence for screen readers (render/html/picture_html.cpp) or a missing row in the legend
+// (render/dialogs/help_dialog.cpp).
 #pragma once
 
 #include <cstddef>
