@@ -24,13 +24,13 @@ Usage:
   raftarium test LAB_FOLDER [OPTIONS]
 
 LAB_FOLDER is your unchanged solution of the MIT 6.5840 (6.824) Raft lab, from 2021 on. Testing it
-needs Go 1.25 or newer. For other implementations of Raft, see docs/your-raft.
+needs Go 1.25 or newer. For other implementations of Raft, see docs/lab.md.
 
 The four stages (elections, log, persistence and snapshots) run in order, until one fails.
 
 The tested code is not sandboxed. It runs with your permissions, so it can read and change your
 files, and it can fake the verdict. Test code that you do not trust, such as a student's, only in a
-container or virtual machine; docs/your-raft explains how.
+container or virtual machine; docs/lab.md explains how.
 
 {options}
 

@@ -16,7 +16,7 @@ struct LabReport {
     // Where the paper states the rule that was likely broken; empty: unknown.
     raft::MsgId rule_citation{};
     std::string text{};        // The timeline, the failure and its likely cause.
-    std::string json_trace{};  // The run, in the format of docs/tools/json-trace.md.
+    std::string json_trace{};  // The run, in the format of docs/traces.md.
 };
 
 // REQUIRES: the run has failed.

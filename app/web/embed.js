@@ -4,8 +4,7 @@
 //   <raftarium-view link="#leader-crash&bare"></raftarium-view>
 //
 // A browser allows only a few WebGL contexts, so the program runs only while its view is visible.
-// At other times, and in print, the view is a still image. docs/teaching/embedding.md describes the
-// attributes, methods and events.
+// At other times, and in print, the view is a still image. docs/web.md describes its use.
 'use strict';
 if (!customElements.get('raftarium-view')) {
   const home = new URL('./index.html?view', document.currentScript.src);

@@ -1,4 +1,4 @@
-// Parser for one line of a JSON trace. docs/tools/json-trace.md specifies the keys.
+// Parser for one line of a JSON trace. docs/traces.md specifies the keys.
 #pragma once
 
 #include <cstddef>

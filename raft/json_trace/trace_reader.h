@@ -1,7 +1,7 @@
 // Reader for the JSON Lines trace that any Raft implementation can print.
 //
 // The trace usually arrives within the output of a test. The reader splits it into one run per test
-// and keeps the failures that the test itself reports. docs/tools/json-trace.md has the format.
+// and keeps the failures that the test itself reports. docs/traces.md has the format.
 #pragma once
 
 #include <cstddef>

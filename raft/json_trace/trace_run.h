@@ -1,7 +1,7 @@
 // The contents of a JSON trace: the runs of another Raft implementation, as it has printed them.
 //
 // An entry of term 0 stands for one that the trace does not show, or that has that term.
-// docs/tools/json-trace.md specifies the format.
+// docs/traces.md specifies the format.
 #pragma once
 
 #include <cstdint>

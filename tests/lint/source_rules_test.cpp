@@ -192,7 +192,7 @@ int MissingFiles(const std::string& path) {
         std::smatch found;
         for (std::string rest = line; std::regex_search(rest, found, kName);
              rest = found.suffix()) {
-            // The name of another folder may end the same way, as docs/your-raft does.
+            // The name of another folder may end the same way, as "your-raft" does.
             if (found.prefix().str().ends_with('-')) continue;
             if (std::filesystem::exists(found.str())) continue;
             std::cerr << path << ":" << number << ": there is no " << found.str() << "\n";

@@ -2,7 +2,7 @@
 # Tests `raftarium run` on JSON traces: its input, its exit status, and the examples of the guide.
 . tests/app/program.sh
 require go
-guide=$PWD/docs/tools/json-trace.md
+guide=$PWD/docs/traces.md
 cd "$folder" || exit 1
 
 says() {
