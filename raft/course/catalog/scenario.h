@@ -4,7 +4,7 @@
 //
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
-//     # covers: A1 forget-vote   (topic keys and bugs; see assets/scenarios/README.md)
+//     # covers: A1 forget-vote   (topics, bugs, and the misconceptions of practice.h)
 //     # names: class             (only if the servers are named after pupils of a class)
 //     # view: members            (the view that the dock shows)
 //     # source: https://...      (the public report that it reproduces; listed by symptom)

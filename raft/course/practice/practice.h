@@ -33,13 +33,42 @@ constexpr std::size_t kExerciseCount = 12;
 // The number of difficulty levels. Higher levels have more servers, more terms and longer logs.
 constexpr std::size_t kLevelCount = 3;
 
+// Lessons and exercises refer to these false beliefs by their codes. A lesson lists one in its
+// "# covers:" header if a student can act on the belief there, and a run refutes it.
+//
+// M1  An entry on a majority is committed, whatever its term.
+// M2  Figure 8 loses a committed entry.
+// M3  A new leader is stuck if every server has an uncommitted entry of an earlier term.
+// M4  A follower can always set its commitIndex to leaderCommit.
+// M5  A committed entry has been applied.
+// M6  commitIndex must be persisted.
+// M7  A deposed leader cannot complete a commit.
+// M8  The longer log is more up-to-date.
+// M9  Every RequestVote resets the election timer.
+// M10 There is only one leader at a time.
+// M11 A partitioned leader steps down.
+// M12 The server with the highest term should be leader.
+// M13 A server that has voted also rejects candidates of higher terms.
+// M14 All servers increment their terms together.
+// M15 Each server has a fixed election timeout.
+// M16 A heartbeat needs no consistency check.
+// M17 A follower always truncates its log after prevLogIndex before it appends.
+// M18 A follower replaces a conflicting entry and keeps the entries after it.
+// M19 matchIndex is nextIndex - 1.
+// M20 A reply counts, whatever its term.
+// M21 The leader's state is always the latest.
+// M22 A request without a reply was not executed.
+// M23 Four servers tolerate more failures than three.
+// M24 A server can safely forget its vote.
+// M25 A configuration takes effect when it is committed, and a removed leader steps down at once.
+
 // The id and the descriptions of a kind of exercise.
 struct ExerciseSpec {
     const char* id;  // As used in scenario ids: "who-can-win".
     MsgId title;
     MsgId tested_misconception;       // The misconception that it tests, as a question.
     MsgId takeaway;                   // The rule, in one sentence.
-    const char* misconception_codes;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
+    const char* misconception_codes;  // Such as "M8 M12".
     // The number of the lesson that teaches the rule; empty if that depends on the question.
     const char* lesson_number;
     // The number of cases that its questions have, such as "the logs conflict" and "the log is too
