@@ -4,7 +4,24 @@
 //   <raftarium-view link="#leader-crash&bare"></raftarium-view>
 //
 // A browser allows only a few WebGL contexts, so the program runs only while its view is visible.
-// At other times, and in print, the view is a still image. docs/web.md describes its use.
+// At other times, and in print, the view is a still image.
+//
+// Attributes:
+//
+//   link     What to open (docs/reference/links.md). It is read when the view starts.
+//   clicker  If present, the view takes the clicker's keys whenever it is visible; with "off", it
+//            does not. Default: on in reveal.js and Marp slides, and otherwise off.
+//   picture  The URL of an image to show until the view first runs.
+//   title    The alt text of the still image.
+//
+// `await view.send('crash S1')` runs a script command. The event `activity` has the user's last
+// command in `detail.command`, and new text for screen readers in `detail.announcement`.
+//
+// A site with a Content-Security-Policy must allow this for the web app's folder:
+//
+//   default-src 'self' blob: data: 'wasm-unsafe-eval'; style-src 'unsafe-inline'
+//
+// A page with views must allow that folder in script-src and frame-src, and data: in img-src.
 'use strict';
 if (!customElements.get('raftarium-view')) {
   const home = new URL('./index.html?view', document.currentScript.src);
