@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/shell/frame.h"
+#include "app/shell/gui.h"
 #include "raft/base/text.h"
 #include "render/state/layout.h"
 
@@ -36,13 +37,17 @@ InputDriver::InputDriver(session::Workspace& workspace, views::UiState& ui, rend
     DrawFrame();
 }
 
+void InputDriver::LoadFonts() {
+    fonts_ = shell::LoadFonts(1);
+}
+
 void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     if (workspace_.quit_requested()) return;
     ImGuiIO& io = ImGui::GetIO();
     ui_.scale = views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.user_ui_scale;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
-    shell::RunFrame(workspace_, ui_, {}, platform_, real);
+    shell::RunFrame(workspace_, ui_, fonts_, platform_, real);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
 }

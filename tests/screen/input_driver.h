@@ -13,6 +13,7 @@
 #include "imgui.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/geometry.h"
+#include "render/widgets/theme.h"
 #include "tests/null_backend.h"
 
 namespace app {
@@ -22,6 +23,9 @@ namespace views = render::views;
 class InputDriver {
   public:
     InputDriver(session::Workspace& workspace, views::UiState& ui, render::Vec2 size = {1280, 720});
+
+    // Later frames use the program's fonts instead of ImGui's default font, which has no Chinese.
+    void LoadFonts();
 
     // Draws the next frame, `real` microseconds of wall-clock time after the previous one.
     void DrawFrame(raft::sim::Micros real = raft::sim::kSecond / 60);
@@ -46,6 +50,7 @@ class InputDriver {
     views::UiState& ui_;
     shell::Platform platform_ = exports::DesktopPlatform();
     NullBackend screen_;
+    render::UiFonts fonts_{};
     shell::InputSequencer order_;
 };
 

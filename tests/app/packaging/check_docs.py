@@ -1,10 +1,12 @@
 """Checks the documentation against the program. Usage: check_docs.py PROGRAM FOLDER [PAGE...]
 
 The ```sh blocks of each page run in order, in an empty folder, and must succeed. In a page,
-- a block with title="NAME" is first written to the file NAME;
+- a block with title="NAME" is first written to the file NAME. If assets/gallery has that script, the
+  block must be the same, without its comments, `expect` lines and Chinese texts;
 - a command that ends in "# exit status N" must exit with that status;
 - a ```text block right after a ```sh block quotes its output, where "..." stands for any text;
-- a block after "<!-- not run: REASON -->" is skipped. Its flags are still checked.
+- a block after "<!-- not run: REASON -->" is skipped. Its flags are still checked;
+- `raftarium NAME` in backquotes, followed by "<!-- site link: TEXT -->", links to the web app on the site.
 """
 import html.parser
 import os
@@ -46,6 +48,13 @@ case ${{1:-}} in {"|".join(helps)}|--help|--version) exec "$program" "$@" ;; esa
     os.environ["PATH"] = f"{wrapper.parent}:{os.environ['PATH']}"
 
 
+def check_gallery_script(where, name, text):
+    """tests/app/export/figures/figure_test.sh checks in turn that the script draws its picture."""
+    script = pathlib.Path("assets/gallery", name)
+    if script.exists() and re.sub(r'^(#|expect ).*\n| zh "[^"]*"', "", script.read_text(), flags=re.M) != text:
+        errors.append(f"{where}: the block differs from {script}")
+
+
 def run_blocks(page, text):
     folder = scratch / str(page).replace("/", "-")
     folder.mkdir()
@@ -54,6 +63,7 @@ def run_blocks(page, text):
         where = f"{page}:{text.count(chr(10), 0, block.start()) + 1}"
         if block["file"]:
             (folder / block["file"]).write_text(block["text"])
+            check_gallery_script(where, block["file"], block["text"])
         elif block["language"] == "sh" and not block["skipped"]:
             script = re.sub(r"^(.*?) +# (?:exit status|退出状态) (\d)$", r"s=0; \1 || s=$?; [ $s = \2 ]",
                             block["text"], flags=re.M)
@@ -138,17 +148,13 @@ def check_site():
 
 
 def check_coverage():
-    for guide in pathlib.Path("docs/teaching").glob("index*.md"):
-        for name in scenarios:
-            if re.match(r"lesson-\d+-", name) and f"| `{name}` |" not in guide.read_text():
-                errors.append(f"{guide}: {name} is missing")
-    for page in [pathlib.Path("docs/tutorial.md"), *pathlib.Path("docs/teaching").glob("*.md")]:
-        if ".zh" not in page.suffixes and not page.with_suffix(".zh.md").exists():
-            errors.append(f"{page}: there is no Chinese version")
-    index = pathlib.Path("docs/index.md").read_text()
+    for name in "tutorial", "ten-minutes", "scripts", "lab", "faq", "real-systems":
+        if not pathlib.Path(f"docs/{name}.zh.md").exists():
+            errors.append(f"docs/{name}.md: there is no Chinese version")
+    manual = "".join(page.read_text() for page in pathlib.Path("docs").glob("*.md"))
     for name in helps:
-        if f"| `{name}` |" not in index:
-            errors.append(f"docs/index.md: the subcommand {name} is missing")
+        if f"raftarium {name}" not in manual:
+            errors.append(f"no page shows the subcommand {name}")
 
 
 install_wrapper()

@@ -5,6 +5,5 @@ set -uo pipefail
 require python3 mkdocs
 
 python3 tests/app/packaging/check_docs.py "$program" "$folder" || fail "the documentation has errors"
-"$program" run docs/teaching/example-lesson.raft >/dev/null || fail "the example lesson fails"
 
 exit $((failures > 0))
