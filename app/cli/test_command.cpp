@@ -24,7 +24,7 @@ Usage:
   raftarium test LAB_FOLDER [OPTIONS]
 
 LAB_FOLDER is your unchanged solution of the MIT 6.5840 (6.824) Raft lab, from 2021 on. Testing it
-needs Go 1.25 or newer. For other implementations of Raft, see docs/lab.md.
+needs Go 1.25 or newer. For other implementations of Raft, see docs/traces.md.
 
 The four stages (elections, log, persistence and snapshots) run in order, until one fails.
 

@@ -112,8 +112,8 @@ struct ReadIndexReply {
 
 // The compiler reports most places that a new message type must be added to, but not these:
 //
-// - Its symbol (`DrawRequest` and `MarkOf` in render/picture/parts/symbols.cpp), and the symbol's
-//   row in the legend (render/dialogs/help_dialog.cpp). Otherwise it looks like an AppendEntries.
+// - Its symbol (`SymbolOf` and `MarkOf` in render/picture/parts/symbols.cpp), and the symbol's row
+//   in the legend (render/dialogs/help_dialog.cpp). Otherwise it looks like an AppendEntries.
 // - The fields that the picture shows (`RpcFieldTexts` in render/picture/parts/annotations.cpp).
 // - Its step in the Rules panel (`RuleTracer::Send` in raft/explain/rules/rule_trace.cpp).
 // - The generators of random messages in tests/raft/protocol/any_message_test.cpp and
