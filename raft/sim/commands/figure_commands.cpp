@@ -133,7 +133,7 @@ constexpr CommandSpec kNoteCommand{
     .keyword = "note",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds an annotation to the figure of the next bookmark or render."),
+    .summary = _("Adds an annotation to the next slide, bookmark or render."),
     .example = "note log S3 2 \"on a majority\"",
     .details = kAnnotatedDetails,
     .forms = {Form<NoteArguments>()},
@@ -143,7 +143,7 @@ constexpr CommandSpec kArrowCommand{
     .keyword = "arrow",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds arrows to the figure of the next bookmark or render."),
+    .summary = _("Adds arrows to the next slide, bookmark or render."),
     .example = "arrow log S1 2 to log S3 2",
     .details =
         _("THING: as for note. MESSAGE: a message in flight, like AppendEntries S1 -> S3. Its "
@@ -157,7 +157,7 @@ constexpr CommandSpec kBoxCommand{
     .keyword = "box",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Draws a box around things in the figure of the next bookmark or render."),
+    .summary = _("Draws a box around things in the next slide, bookmark or render."),
     .example = "box log S1 2..3 log S2 2..3 \"identical\"",
     .details = kAnnotatedDetails,
     .forms = {Form<BoxArguments>()},
@@ -167,7 +167,7 @@ constexpr CommandSpec kBraceCommand{
     .keyword = "brace",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds a brace to the figure of the next bookmark or render."),
+    .summary = _("Adds a brace to the next slide, bookmark or render."),
     .example = "brace log S3 1..4 \"committed entries\"",
     .details = _("THING: entries, like log S1 2..5, or a time range, like S2 at 100ms..250ms "
                  "or\nS2 at crash:1..election:2, for a "
@@ -179,7 +179,7 @@ constexpr CommandSpec kGroupCommand{
     .keyword = "group",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Shades a set of servers in the figure of the next bookmark or render."),
+    .summary = _("Shades a set of servers in the next slide, bookmark or render."),
     .example = "group S1 S2 S3 \"a majority\"",
     .details = _("Two groups have different colors, and show which servers they share."),
     .forms = {Form<GroupArguments>()},
