@@ -465,7 +465,7 @@ LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const
     } else if (main.Is<facts::Replicated>()) {
         const Index index = node.configuration_index();
         if (index >= main.first_index && index <= main.last_index && index > node.commit_index())
-            better = _("A configuration applies at once, before it is committed.");
+            better = _("A configuration takes effect at once, before it is committed.");
     } else if (main.Is<facts::Crashed>()) {
         better = DescribeLostMajority(sim);
     }
