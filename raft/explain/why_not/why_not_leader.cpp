@@ -387,6 +387,14 @@ bool Deposes(const Analysis& why, NodeId id, NodeId leader) {
     });
 }
 
+// Whether so many voters hear a leader that every pre-vote of this server fails.
+bool IsStoppedByPreVote(const Analysis& why, NodeId id) {
+    return why.options.node.prevote == PreVote::kOn &&
+           !HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
+               return why.NodeOf(voter).leading() == nullptr && !HeardLeader(why, voter);
+           });
+}
+
 }  // namespace
 
 VoteJudged ByBallot(const Analysis& why, NodeId voter, NodeId candidate, Term term) {
@@ -727,7 +735,7 @@ void ExplainDisruption(Analysis& why) {
     for (const Server& server : why.cluster.servers()) {
         const NodeId id = server.id();
         CheckClock(why, id, /*check_too_slow=*/id == leader);
-        CheckOwnTimeout(why, id);
+        if (!current_leader || !IsStoppedByPreVote(why, id)) CheckOwnTimeout(why, id);
         if (id == leader || !IsRunning(why.sim, id) || !server.node().election_timer_runs())
             continue;
         const bool is_member = why.NodeOf(leader).configuration().IsMember(id);

@@ -464,6 +464,8 @@ TEST_CASE("why not: a server's own short election timeout is named") {
         {"timer S3 40ms; clock S3 4; run 3s", "stable", {kNamed}},
         {"timer S3 100ms; run 1s", "stable", {}, {"own election timeout"}},
         {"timer S3 10ms; crash S3; run 1s", "stable", {}, {"own election timeout"}},
+        {"set prevote on; timer S3 10ms; run 1s", "stable", {}, {"own election timeout"}},
+        {"set prevote on; timer S2 10ms; timer S3 10ms; run 3s", "stable", {kNamed}},
     });
 }
 
