@@ -40,6 +40,7 @@ struct Forecast {
     Cluster end;                           // The copy, where it has stopped.
     std::optional<Micros> time_to_goal{};  // Unset if it has not reached the goal.
     bool has_election = false;             // A leader was elected on the way to the goal.
+    bool is_cut_short = false;             // The copy has used up its steps.
 };
 
 // Runs `cluster` until it reaches `goal`, for at most twice the time that makes a leader stable.
@@ -54,8 +55,9 @@ Forecast RunAhead(const Cluster& cluster, const Goal& goal) {
         // A membership change that waits for the leader has already been requested.
         const bool meets_action =
             copy.next_scheduled_command_id() && !copy.simulation().HasWaitingChange();
-        if (step == kStepsMax || copy.NextDue().value_or(end_time) >= end_time || meets_action)
-            return forecast;
+        if (copy.NextDue().value_or(end_time) >= end_time || meets_action) return forecast;
+        forecast.is_cut_short = step == kStepsMax;
+        if (forecast.is_cut_short) return forecast;
         copy.StepEvent();
     }
     forecast.time_to_goal = copy.now() - cluster.now();
@@ -224,7 +226,7 @@ LocalizedText FirstReason(const Analysis& why) {
     return reason.empty() ? _("The cause is unknown.") : reason;
 }
 
-// The short answer if waiting does not reach the goal. It prefers a cause that waiting leaves.
+// The short answer if the forecast does not reach the goal. It prefers a cause that waiting leaves.
 LocalizedText DecisiveReason(const Analysis& why, const Goal& goal, const Forecast& forecast) {
     Analysis later{forecast.end};
     const auto request_in = [&](const Cluster& cluster) {
@@ -237,9 +239,14 @@ LocalizedText DecisiveReason(const Analysis& why, const Goal& goal, const Foreca
         return later.HasObstacle([&](Obstacle::Kind other) { return other == kind; });
     });
     if (!lasting.empty()) return lasting;
-    if (why.HasObstacle(IsCause) || !later.HasObstacle(IsCause)) return FirstReason(why);
-    return FormatText(_("If no action intervenes, this will become the obstacle: {reason}"),
-                      {{"reason", FirstReason(later)}});
+    if (why.HasObstacle(IsCause)) return FirstReason(why);
+    if (later.HasObstacle(IsCause)) {
+        return FormatText(_("If no action intervenes, this will become the obstacle: {reason}"),
+                          {{"reason", FirstReason(later)}});
+    }
+    if (!forecast.is_cut_short) return FirstReason(why);
+    return FormatText(_("If no action intervenes, it will take at least {time}."),
+                      {Time("time", forecast.end.now() - why.cluster.now())});
 }
 
 // Adds the preconditions to `why`, and returns the short answer.

@@ -81,7 +81,8 @@ struct WhyNotResult {
     Status status{};            // An error if the question cannot be answered for this cluster.
     bool goal_reached = false;  // The goal already holds.
     // The short answer: how long the goal will take if waiting reaches it, or else the decisive
-    // obstacle. Empty if `status` is an error or the goal holds.
+    // obstacle. If a busy run shows neither, a lower bound on the time. Empty if `status` is an
+    // error or the goal holds.
     LocalizedText answer{};
     std::vector<Precondition> preconditions{};
 };

@@ -334,6 +334,11 @@ inline constexpr ClaimKind kServerClaims[] = {
      }},
     {"If no action intervenes, it will take another {time}.", TakesTime<false>},
     {"If no action intervenes, it will take an election, and {time} in all.", TakesTime<true>},
+    {"If no action intervenes, it will take at least {time}.",
+     [](const Claim& c) {
+         Trial trial = c.run.Copy();
+         return !trial.RunUntil(c.Time("time") - kMillisecond, [&] { return c.Reached(trial); });
+     }},
     {"If no action intervenes, this will become the obstacle: {reason}",
      [](const Claim& c) {
          const Trial trial = Waited(c);

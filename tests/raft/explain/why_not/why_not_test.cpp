@@ -469,6 +469,11 @@ TEST_CASE("why not: a server's own short election timeout is named") {
     });
 }
 
+TEST_CASE("why not: a goal that lies beyond the forecast has no obstacle") {
+    CheckExamples(
+        {{"set heartbeat 2ms; set election-timeout 2s..3s", "stable", {"take at least"}}});
+}
+
 TEST_CASE("why not: a slow or failing disk is named") {
     const std::string first = "set leader-disk first; ";
     CheckExamples({
