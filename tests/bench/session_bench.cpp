@@ -11,19 +11,19 @@
 
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/workspace.h"
+#include "raft/base/check.h"
 
 namespace app::session_bench {
-
-namespace views = render::views;
 
 namespace {
 
 void SavedRunTextOf(benchmark::State& state) {
     auto loaded = session::LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
     session::Workspace workspace(std::move(loaded.value()));
+    // Not `Apply`, which would write the whole run as text after each command.
     for (std::int64_t i = 0; i < state.range(0); ++i) {
-        workspace.Apply(views::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
-        workspace.Apply(views::RunCommandText{"run 1ms"});
+        for (const char* const line : {i % 2 == 0 ? "cut S1 S2" : "heal", "run 1ms"})
+            RAFT_CHECK(workspace.Do(*workspace.run().jobs().Parse(line)).ok());
     }
     for (auto _ : state) {
         const std::string text = session::SavedRunText(workspace.run());
