@@ -35,13 +35,14 @@ struct Page {
 };
 
 Page ReadPage(const std::string& path) {
-    const std::regex row(R"(\| ([*`].*?) \| (.*?) \|.*)");
+    const std::regex row(R"(\| (.*?) \| (.*?) \|.*)");
     const std::regex picture(R"(!\[(.*)\]\(.*/(.*)\))");
     Page page;
     std::ifstream file(path);
     for (std::string line; std::getline(file, line);) {
         std::smatch match;
         if (std::regex_match(line, match, row)) page.rows.push_back({match[1], match[2]});
+        if (line.starts_with("|-")) page.rows.pop_back();  // That row was a table's heading.
         if (std::regex_match(line, match, picture)) page.picture_by_caption[match[1]] = match[2];
     }
     return page;
@@ -80,6 +81,16 @@ struct Window {
         Settle();
     }
 
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Settle();
+    }
+
+    void PressWithCtrl(ImGuiKey key) {
+        driver.PressWith(ImGuiKey_LeftCtrl, key);
+        Settle();
+    }
+
     void Perform(const std::string& inputs) {
         const std::regex input(R"(\*\*(.+?)\*\*|`→(?: ×(\d))?`)");
         for (std::sregex_iterator it(inputs.begin(), inputs.end(), input), end; it != end; ++it) {
@@ -88,10 +99,8 @@ struct Window {
                 Click(match[1]);
                 continue;
             }
-            for (int count = match[2].matched ? std::stoi(match[2]) : 1; count > 0; --count) {
-                driver.Press(ImGuiKey_RightArrow);
-                Settle();
-            }
+            for (int count = match[2].matched ? std::stoi(match[2]) : 1; count > 0; --count)
+                Press(ImGuiKey_RightArrow);
         }
     }
 
@@ -110,7 +119,8 @@ struct Window {
 
 }  // namespace
 
-TEST_CASE("ten minutes: each row of the page shows its caption, also after Start over") {
+TEST_CASE(
+    "ten minutes: each row of the page shows its caption, also after Start over and detours") {
     for (const auto& [path, language] :
          {std::pair{"docs/ten-minutes.md", raft::Language::kEnglish},
           std::pair{"docs/ten-minutes.zh.md", *raft::LanguageOf("zh")}}) {
@@ -128,10 +138,16 @@ TEST_CASE("ten minutes: each row of the page shows its caption, also after Start
         }
         CHECK(page.picture_by_caption.empty());
 
-        // The first row only opens the sandbox.
-        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
-        window.Settle();
-        for (std::size_t i = 1; i < page.rows.size(); ++i) play(page.rows[i]);
+        // The first row only opens the sandbox. Before each other row, the lecturer now presses
+        // once too often and goes back, and then tries a crash and undoes it.
+        window.PressWithCtrl(ImGuiKey_R);
+        for (std::size_t i = 1; i < page.rows.size(); ++i) {
+            for (const ImGuiKey key :
+                 {ImGuiKey_RightArrow, ImGuiKey_LeftArrow, ImGuiKey_C, ImGuiKey_RightArrow})
+                window.Press(key);
+            window.PressWithCtrl(ImGuiKey_Z);
+            play(page.rows[i]);
+        }
     }
 }
 
