@@ -1,8 +1,8 @@
 """Checks the documentation against the program. Usage: check_docs.py PROGRAM FOLDER [PAGE...]
 
 The ```sh blocks of each page run in order, in an empty folder, and must succeed. In a page,
-- a block with title="NAME" is first written to the file NAME. If assets/gallery has that script, the
-  block must be the same, without its comments, `expect` lines and Chinese texts;
+- a block with title="NAME" is first written to the file NAME. In the gallery, it must equal that
+  script of assets/gallery, without its comments, `expect` lines and Chinese texts;
 - a command that ends in "# exit status N" must exit with that status;
 - a ```text block right after a ```sh block quotes its output, where "..." stands for any text;
 - a block after "<!-- not run: REASON -->" is skipped. Its flags are still checked;
@@ -51,7 +51,7 @@ case ${{1:-}} in {"|".join(helps)}|--help|--version) exec "$program" "$@" ;; esa
 def check_gallery_script(where, name, text):
     """tests/app/export/figures/figure_test.sh checks in turn that the script draws its picture."""
     script = pathlib.Path("assets/gallery", name)
-    if script.exists() and re.sub(r'^(#|expect ).*\n| zh "[^"]*"', "", script.read_text(), flags=re.M) != text:
+    if re.sub(r'^(#|expect ).*\n| zh "[^"]*"', "", script.read_text(), flags=re.M) != text:
         errors.append(f"{where}: the block differs from {script}")
 
 
@@ -63,7 +63,8 @@ def run_blocks(page, text):
         where = f"{page}:{text.count(chr(10), 0, block.start()) + 1}"
         if block["file"]:
             (folder / block["file"]).write_text(block["text"])
-            check_gallery_script(where, block["file"], block["text"])
+            if page.name == "gallery.md":
+                check_gallery_script(where, block["file"], block["text"])
         elif block["language"] == "sh" and not block["skipped"]:
             script = re.sub(r"^(.*?) +# (?:exit status|退出状态) (\d)$", r"s=0; \1 || s=$?; [ $s = \2 ]",
                             block["text"], flags=re.M)
@@ -153,7 +154,7 @@ def check_coverage():
             errors.append(f"docs/{name}.md: there is no Chinese version")
     manual = "".join(page.read_text() for page in pathlib.Path("docs").glob("*.md"))
     for name in helps:
-        if f"raftarium {name}" not in manual:
+        if not re.search(rf"raftarium {name}(?![\w-])", manual):
             errors.append(f"no page shows the subcommand {name}")
 
 
