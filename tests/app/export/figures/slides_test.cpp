@@ -45,20 +45,33 @@ bool Has(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
-// Returns whether the text at offset `at` is a name in a tally, or on the symbol of a RequestVote
-// or PreVote. That name follows the outline of a nearly square box with the same center, and fills
-// most of it, unlike the name of a highlighted server.
+// Returns the attribute `name` of the element at offset `element`.
+float Attribute(const std::string& svg, std::size_t element, const std::string& name) {
+    return std::stof(svg.substr(svg.find(" " + name + "=", element) + name.size() + 3, 12));
+}
+
+// Returns whether the text at offset `at` is a name in a tally. That name follows the outline of a
+// nearly square box with the same center, and fills most of it, unlike the name of a highlighted
+// server.
 bool IsInSmallBox(const std::string& svg, std::size_t at) {
-    const std::size_t previous = svg.rfind("<rect ", at);
-    if (previous == svg.npos) return false;
-    const auto number = [&](std::size_t element, const std::string& name) {
-        return std::stof(svg.substr(svg.find(" " + name + "=", element) + name.size() + 3, 12));
-    };
-    const float side = number(previous, "width");
-    const float below_top = number(at, "y") - number(previous, "y");
-    return std::abs(number(previous, "height") - side) < side / 8 &&
-           std::abs(number(previous, "x") + side / 2 - number(at, "x")) < 0.1F && below_top > 0 &&
-           below_top < side && number(at, "font-size") > side / 2;
+    const std::size_t box = svg.rfind("<rect ", at);
+    if (box == svg.npos) return false;
+    const float side = Attribute(svg, box, "width");
+    const float below_top = Attribute(svg, at, "y") - Attribute(svg, box, "y");
+    return std::abs(Attribute(svg, box, "height") - side) < side / 8 &&
+           std::abs(Attribute(svg, box, "x") + side / 2 - Attribute(svg, at, "x")) < 0.1F &&
+           below_top > 0 && below_top < side && Attribute(svg, at, "font-size") > side / 2;
+}
+
+// Returns whether the text at offset `at` is the name on a RequestVote or PreVote. That name
+// follows a circle with the same center, and fills it, unlike the name of a server.
+bool IsOnMessage(const std::string& svg, std::size_t at) {
+    const std::size_t circle = svg.rfind("<circle ", at);
+    if (circle == svg.npos) return false;
+    const float radius = Attribute(svg, circle, "r");
+    return std::abs(Attribute(svg, circle, "cx") - Attribute(svg, at, "x")) < 0.1F &&
+           std::abs(Attribute(svg, circle, "cy") - Attribute(svg, at, "y")) < radius &&
+           Attribute(svg, at, "font-size") > radius;
 }
 
 // Returns the coordinates of each text in the figure that consists of a server's name, except
@@ -69,7 +82,8 @@ std::multimap<std::string, std::string> NamePositions(const exports::Slide& slid
     for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
         const std::size_t begin = svg.find('>', at) + 1;
         const std::string text = svg.substr(begin, svg.find('<', begin) - begin);
-        if (text.size() != 2 || text[0] != 'S' || IsInSmallBox(svg, at)) continue;
+        if (text.size() != 2 || text[0] != 'S' || IsInSmallBox(svg, at) || IsOnMessage(svg, at))
+            continue;
         positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
     }
     return positions;
@@ -104,12 +118,13 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
-    // Logs that grow, new members, snapshots, long logs, a lesson, a forgotten term and a single
-    // command.
+    // Logs that grow, new members, snapshots, long logs, a lesson, a forgotten term, a single
+    // command and a request for a vote.
     const std::set<std::string> sample{"figure-8",         "single-server-change",
                                        "snapshot",         "replication",
                                        "log-repair-naive", "lesson-04-log-replication",
-                                       "omitted-rules",    "bug-continue-after-failed-write"};
+                                       "omitted-rules",    "bug-continue-after-failed-write",
+                                       "transfer"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
     for (const session::Scenario& scenario : session::Scenarios()) {
         if (!full && !sample.contains(scenario.id)) continue;
