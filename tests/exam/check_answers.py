@@ -140,7 +140,8 @@ def what_goes_wrong(text, _figure, choices):
     stable storage. Progress needs elections to end and entries to spread."""
     stalls = ("no periodic heartbeats|votes forever|lowest number|Heartbeats do not reset|"
               "not count its own vote|ignore leaderCommit|same election timeout|all voters|"
-              "strictly longer|needs four|once four|same nextIndex|stops at the first")
+              "strictly longer|also reject a shorter|needs four|once four|same nextIndex|"
+              "stops at the first")
     is_harmless = ("at most one entry|repeated request|persist commitIndex|RequestVote from an earlier|"
                    "nextIndex to 1|do not reply|its whole log|remains a candidate|also resets|"
                    "Granting a vote does not|every matchIndex")
