@@ -36,3 +36,6 @@ expect_hits none second
 # Both trees had the same precompiled header, and now have different changes to it.
 echo 'struct ChangedOtherwise;' >>"$folder/first/raft/sim/script/arguments.h"
 expect_hits none first
+# The preprocessor removes a comment, but GCC recognizes a `#pragma once` header by its whole text.
+sed -i '1s/$/ Changed./' "$folder/first/raft/sim/script/arguments.h"
+expect_hits none first
