@@ -335,7 +335,7 @@ void CheckReason(const RecordedStep& step) {
     } else if (says("That left {old} of {old_all} old voters and {count} of {all} new voters up") ||
                says("That left {count} of {all} voters up")) {
         CheckLostMajority(step.after(), values);
-    } else if (main.Is<Appended, Replicated>() && says("applies at once")) {
+    } else if (main.Is<Appended, Replicated>() && says("takes effect at once")) {
         for (const NodeId id : main.servers)
             CHECK(step.after().server(id).node().configuration_index() >= main.first_index);
     } else if (says("the result of these entries: {state}.")) {
