@@ -1312,7 +1312,8 @@ testAll('the QR code in present mode decodes to the link, up to the longest', as
       return [image.width, copy.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0).join()];
     }, await browser.send('/screenshot'));
     const data = Uint8ClampedArray.from(reds.split(',').flatMap(red => [red, red, red, 255]));
-    return decode(data, width, data.length / 4 / width, {inversionAttempts: 'dontInvert'})?.data;
+    const code = decode(data, width, data.length / 4 / width, {inversionAttempts: 'dontInvert'});
+    return code?.data || undefined;  // jsQR can find an empty code in a picture that has none.
   };
   const {url} = await visit(`${kMoment}&theme=dark`, {size: [wide, tall]});
   await press('f');
