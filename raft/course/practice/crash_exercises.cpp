@@ -32,6 +32,13 @@ ServerState StateOf(const ScriptDraft& draft, NodeId id) {
             EntriesOf(draft.LogOf(id))};
 }
 
+// Whether the log of `after` is that of `before` without its last `count` entries. A server that
+// was still catching up when its disk became slow loses more than the question says.
+bool LosesOnlyLast(std::size_t count, const ServerState& before, const ServerState& after) {
+    return after.log.size() + count == before.log.size() &&
+           std::equal(after.log.begin(), after.log.end(), before.log.begin());
+}
+
 void CrashAndRestart(ScriptDraft& draft, NodeId server) {
     draft.Do(sim::Crash{server}).Run(20);
     if (draft.cluster().server(server).fsync_duration_override())
@@ -169,8 +176,8 @@ std::optional<Question> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
     std::vector<Entry> wrong_log = state_before.log;
     if (!slow_disk) wrong_log.resize(state_before.commit);  // As if only committed ones survived.
     const bool suitable = draft.NodeOf(leader).commit_index() > 0 && state_before.commit > 0 &&
-                          state_before.vote == leader &&
-                          wrong_log.size() != restarted_state.log.size();
+                          state_before.vote == leader && wrong_log != restarted_state.log &&
+                          LosesOnlyLast(slow_disk ? 1 : 0, state_before, restarted_state);
     const auto vote_scene = PlayVoteForgotten(draft, server, leader, minority);
     if (!suitable || !vote_scene) return std::nullopt;
 
