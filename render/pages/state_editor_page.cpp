@@ -119,7 +119,7 @@ struct EditorState {
     bool is_export_pending = false;     // Open the export dialog, now that the state is open.
 };
 
-MsgId RoleTitle(const verify::TableRow& row) {
+MsgId RoleTitleOfRow(const verify::TableRow& row) {
     if (row.is_down) return _("Crashed");
     if (row.role == raft::Role::kFollower) return _("Follower");
     return row.role == raft::Role::kLeader ? _("Leader") : _("Candidate");
@@ -337,7 +337,7 @@ class StateEditorPage {
                         .append(cells.cells.at(i));
             }
             if (cells.role != raft::Role::kFollower || cells.is_down)
-                text.append(", ").append(view_.Say(RoleTitle(cells)));
+                text.append(", ").append(view_.Say(RoleTitleOfRow(cells)));
             text += "\n";
         }
         if (!table_.first_index.empty())
@@ -709,7 +709,7 @@ class StateEditorPage {
             .is_on = cells.role != Role::kFollower || cells.is_down,
             .tooltip = _("Switch between follower, leader, candidate and crashed."),
             .id = "role " + std::to_string(row)};
-        if (!form.Button(RoleTitle(cells), style)) return;
+        if (!form.Button(RoleTitleOfRow(cells), style)) return;
         if (cells.is_down) {
             cells.is_down = false;
         } else if (cells.role == Role::kCandidate) {
