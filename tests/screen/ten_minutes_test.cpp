@@ -16,6 +16,7 @@
 #include "app/export/images/image.h"
 #include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
