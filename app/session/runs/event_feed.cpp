@@ -93,7 +93,7 @@ void EventFeed::Rebuild(History& history, raft::explain::Notice& notice) {
         recent_events_.Add(
             history.Events(branch, recent_events_.last_event_id() + 1, last_event_id));
     } else if (!can_reuse_list || last_event_id > recent_events_.last_event_id() ||
-               !recent_events_.GoBack(last_event_id, history.now())) {
+               !recent_events_.GoBack(last_event_id)) {
         Load(history);
     }
     // Restore the last notice before this position.

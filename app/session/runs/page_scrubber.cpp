@@ -31,7 +31,7 @@ void PageScrubber::Seek(float fraction, const raft::explain::RecentEvents& recen
     const raft::sim::Cluster& cluster = history_->cluster();
     if (!cluster.events().empty()) {
         recent_events_.Add(cluster.events());
-    } else if (!recent_events_.GoBack(cluster.last_event(), cluster.now())) {
+    } else if (!recent_events_.GoBack(cluster.last_event())) {
         // Reloading would take a long replay, and a lesson's picture lists no events.
         recent_events_.Clear();
     }

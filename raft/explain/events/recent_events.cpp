@@ -72,7 +72,7 @@ void RecentEvents::Add(const std::vector<Event>& events) {
         if (message == nullptr) continue;
         const bool lost =
             message->fate == MessageFate::kLost || message->fate == MessageFate::kDropped;
-        if (lost) lost_messages_.push_back({*message, event.at});
+        if (lost) lost_messages_.push_back({*message, event.at, event.id});
     }
     Limit(major_events_, kMaxMajorEvents);
     Limit(minor_events_, kMaxMinorEvents);
@@ -89,7 +89,7 @@ void RecentEvents::Load(const std::vector<Event>& events, std::size_t omitted_co
     Add(events);
 }
 
-bool RecentEvents::GoBack(EventId last_event_id, Micros now) {
+bool RecentEvents::GoBack(EventId last_event_id) {
     const auto count_kept = [last_event_id](const std::deque<Event>& events) {
         const auto end = std::upper_bound(
             events.begin(), events.end(), last_event_id,
@@ -108,7 +108,8 @@ bool RecentEvents::GoBack(EventId last_event_id, Micros now) {
     added_count_ -= (major_events_.size() - major_count) + (minor_events_.size() - minor_count);
     major_events_.resize(major_count);
     minor_events_.resize(minor_count);
-    while (!lost_messages_.empty() && lost_messages_.back().at > now) lost_messages_.pop_back();
+    std::erase_if(lost_messages_,
+                  [&](const LostMessage& lost) { return lost.event > last_event_id; });
     last_event_id_ = last_event_id;
     return true;
 }

@@ -41,6 +41,7 @@ struct EventLine {
 struct LostMessage {
     MessageEvent message{};
     Micros at = 0;
+    EventId event = 0;
 };
 
 // The recent events of the current branch, up to the current position. Major and minor events are
@@ -61,9 +62,9 @@ class RecentEvents {
     void Clear();
     // Replaces the content with `events`; `omitted_count` is the number of events before them.
     void Load(const std::vector<Event>& events, std::size_t omitted_count);
-    // Rewinds to event `last_event_id` at time `now`. Returns false and changes nothing if too
+    // Rewinds to event `last_event_id`. Returns false and changes nothing if too
     // little would remain; the caller must then call `Load`.
-    [[nodiscard]] bool GoBack(EventId last_event_id, Micros now);
+    [[nodiscard]] bool GoBack(EventId last_event_id);
 
     [[nodiscard]] bool empty() const { return last_event_id_ == 0; }
     // The id of the last event added, or 0.
