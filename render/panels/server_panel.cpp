@@ -62,35 +62,36 @@ std::string MessageName(const Translator& translator, const raft::Message& messa
 
 // ---- Fields ----
 
-// Field values at the previous and the current pause, for highlighting changes.
-struct FieldsState {
-    Target target{};
-    std::pair<sim::EventId, sim::Micros> position{};
-    std::map<std::string, std::string> previous_values{};
-    std::map<std::string, std::string> current_values{};
+// The fields of one item, in order.
+struct Fields {
+    struct Field {
+        std::string name{};
+        std::string value{};
+        MsgId storage{};           // Shown as a badge.
+        bool counts_down = false;  // Its changes are not highlighted.
+    };
+
+    // Adds a field whose name is not translated, such as currentTerm.
+    void Add(const std::string& name, const std::string& value, const MsgId& storage = {}) {
+        list.push_back({name, value, storage});
+    }
+    void Add(const MsgId& name, const std::string& value, const MsgId& storage = {}) {
+        Add(translator.Say(name), value, storage);
+    }
+    void AddTime(const MsgId& name, const std::string& value, const MsgId& storage = {}) {
+        list.push_back({translator.Say(name), value, storage, /*counts_down=*/true});
+    }
+
+    const Translator& translator;
+    std::vector<Field> list{};
 };
 
-// When the position changes, the current values become the previous ones. Playing or selecting
-// another item clears both.
-FieldsState& FieldsAt(const View& view) {
-    auto& state = view.SessionViewState<FieldsState>();
-    const std::pair position{view.cluster.last_event(), view.cluster.now()};
-    if (state.target != view.ui.selected_target || view.app_state.playing) {
-        state = {view.ui.selected_target, position, {}, {}};
-    } else if (state.position != position) {
-        state.position = position;
-        state.previous_values = std::exchange(state.current_values, {});
-    }
-    return state;
-}
-
 // Lays out fields in order: short ones two per row, long ones on one or more full lines.
-class Fields {
+class FieldColumns {
   public:
-    explicit Fields(const View& view, const Rect& body)
+    FieldColumns(const View& view, const Rect& body)
         : view_(view),
           canvas_(WindowCanvas(view)),
-          state_(FieldsAt(view)),
           top_(body.min.y),
           width_(body.width() - 2 * view.theme.spacing.large),
           has_two_columns_(width_ > 400 * view.theme.scale),
@@ -100,25 +101,16 @@ class Fields {
                   Vec2{view.theme.spacing.large, pitch_ / 2}),
           left_(cursor_.x) {}
 
-    // Adds a field whose name is not translated, such as currentTerm. `storage` is shown as a
-    // badge. A value changed by the last step is highlighted, next to its old value.
-    void Add(const std::string& name, const std::string& value, const MsgId& storage = {}) {
-        state_.current_values[name] = value;
-        const auto previous = state_.previous_values.find(name);
-        const bool changed = previous != state_.previous_values.end() && previous->second != value;
-        Draw(name, value, storage,
-             changed ? view_.translator.Say(_("was {value}"), {{"value", previous->second}}) : "");
-    }
-    void Add(const MsgId& name, const std::string& value, const MsgId& storage = {}) {
-        Add(view_.translator.Say(name), value, storage);
-    }
-    // Adds a countdown, whose changes are not highlighted.
-    void AddTime(const MsgId& name, const std::string& value, const MsgId& storage = {}) {
-        Draw(view_.translator.Say(name), value, storage, "");
-    }
-
-    // Reserves the total height, so that the panel can scroll.
-    void End() {
+    // A value that differs from the one in `earlier` is highlighted, next to that one. Also
+    // reserves the total height, so that the panel can scroll.
+    void Draw(const Fields& fields, const Fields& earlier) {
+        for (const auto& [name, value, storage, counts_down] : fields.list) {
+            const auto before = std::ranges::find(earlier.list, name, &Fields::Field::name);
+            const bool changed =
+                !counts_down && before != earlier.list.end() && before->value != value;
+            Draw(name, value, storage,
+                 changed ? view_.translator.Say(_("was {value}"), {{"value", before->value}}) : "");
+        }
         if (in_second_column_) NextLine();
         ImGui::Dummy({1, std::max(cursor_.y - pitch_ / 2 - top_ + ImGui::GetScrollY(), 1.0F)});
     }
@@ -190,7 +182,6 @@ class Fields {
 
     const View& view_;
     ImguiCanvas canvas_;
-    FieldsState& state_;
     float top_;
     float width_;
     bool has_two_columns_;
@@ -666,9 +657,15 @@ Rect WhyPlace(const Theme& theme, const Rect& rect, float wanted_height, bool ha
 
 void DrawServerFields(const View& view, const Rect& body) {
     BeginPanel("###fields", body, view.theme.panel_fill, true);
-    Fields fields(view, body);
+    Fields fields{view.translator};
     AddFieldsOfSelected(view, fields);
-    fields.End();
+    Fields earlier_fields{view.translator};
+    if (const sim::Cluster* const earlier = view.app_state.earlier_cluster) {
+        AddFieldsOfSelected(
+            {view, *earlier, view.app_state, view.translator, view.ui, view.intents},
+            earlier_fields);
+    }
+    FieldColumns(view, body).Draw(fields, earlier_fields);
     EndPanel();
 }
 

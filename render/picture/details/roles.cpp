@@ -681,12 +681,13 @@ class RoleMachine {
         if (slot >= tokens.size()) tokens.resize(slot + 1, fraction);
         Vec2& at = tokens[slot];
         const float remaining_fraction =
-            view_.ui.reduced_motion ? 0 : std::exp(-kTokenEasingRate * ImGui::GetIO().DeltaTime);
+            view_.style.glides ? std::exp(-kTokenEasingRate * ImGui::GetIO().DeltaTime) : 0;
         at = fraction + (at - fraction) * remaining_fraction;
         if (Distance({at.x * width, at.y * height}, {fraction.x * width, fraction.y * height}) <
             0.5F) {
             at = fraction;
         }
+        if (at != fraction) view_.ui.needs_another_frame = true;
         return panel_.min + Vec2{at.x * width, at.y * height};
     }
 

@@ -818,19 +818,9 @@ class LogLayouter {
         LogRowLayout& row = scene_.row;
         const Index newest_first_index =
             std::max(LastColumn(), scene_.oldest_index) + 1 - row.column_count;
-        // Stay at the comparison between the rounds of a log repair, so the view is steady.
-        if (view_.app_state.focused_event == nullptr ||
-            motion_.comparison_last_index != scene_.last_index)
-            motion_.comparison_first_index.reset();
-        if (scene_.comparison) {
-            const Index index = scene_.comparison->receiver_log_index;
-            motion_.comparison_first_index =
-                Clamp(motion_.comparison_first_index.value_or(newest_first_index),
-                      index + 2 - std::min(index + 2, row.column_count), index);
-            motion_.comparison_last_index = scene_.last_index;
-        }
-        row.first_index = Clamp(motion_.scrolled_first_index.value_or(
-                                    motion_.comparison_first_index.value_or(newest_first_index)),
+        const Index first_index =
+            scene_.comparison ? scene_.comparison->receiver_log_index : newest_first_index;
+        row.first_index = Clamp(motion_.scrolled_first_index.value_or(first_index),
                                 scene_.oldest_index, newest_first_index);
         if (row.first_index == scene_.oldest_index && scene_.fold_width > 0) {
             row.column_count = std::min(

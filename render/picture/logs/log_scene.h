@@ -102,9 +102,6 @@ struct LogMotion {
     bool is_moving = false;  // Set if a value has not reached its target.
     // Set by scrolling; otherwise the newest entries are shown.
     std::optional<raft::Index> scrolled_first_index{};
-    // The first column while a comparison lies before the newest entries, and the last index then.
-    std::optional<raft::Index> comparison_first_index{};
-    raft::Index comparison_last_index = 0;
 
     float cell_height = 0;
     float row_pitch = 0;

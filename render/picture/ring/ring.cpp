@@ -27,7 +27,8 @@ struct RingMotion {
     RingLayout start{};
     RingLayout target{};  // The layout of `spec`.
     RingLayout shown{};
-    float progress = 1;  // From `start` to `target`.
+    float progress = 1;    // From `start` to `target`.
+    bool is_busy = false;  // See `IsBusy`.
     Rect stage_area{};
     std::uint64_t restart_count = 0;  // `History::restart_count`, which changes with the cluster.
     int last_drawn_frame = -1;        // The ImGui frame in which it was last drawn.
@@ -53,8 +54,13 @@ RingMotion& MotionOf(const View& view) {
     return motion;
 }
 
-// Returns the layout for `spec`. A ring that has shrunk for its labels stays small during playback
-// and lessons, so that it does not resize whenever a label disappears.
+// Returns whether a ring that has shrunk for its labels stays small. It does during playback and
+// lessons, so that it does not resize whenever a label disappears.
+bool IsBusy(const View& view, const RingSpec& spec) {
+    return view.app_state.narration.state != Narration::State::kInactive ||
+           (view.app_state.playing && !spec.labels.empty());
+}
+
 RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
     if (view.style.shares_ring_layout) {
         constexpr std::size_t kSizesMax = 64;
@@ -65,19 +71,18 @@ RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec
         step = std::max(step, ring.shrink_step);
         return ring;
     }
-    const bool is_busy = view.app_state.narration.state != Narration::State::kInactive ||
-                         (view.app_state.playing && !spec.labels.empty());
     const bool has_same_room = spec.area == motion.spec.area &&
                                spec.server_count == motion.spec.server_count &&
                                spec.min_font_size == motion.spec.min_font_size;
-    return LayOutRing(spec, is_busy && has_same_room ? motion.target.shrink_step : 0);
+    return LayOutRing(spec, motion.is_busy && has_same_room ? motion.target.shrink_step : 0);
 }
 
 // Advances the motion toward the layout for `spec` by one frame.
 void AdvanceMotion(const View& view, const Rect& stage_area, const RingSpec& spec,
                    RingMotion& motion) {
     constexpr float kMotionSeconds = 0.6F;
-    if (spec != motion.spec) {
+    const bool was_busy = std::exchange(motion.is_busy, IsBusy(view, spec));
+    if (spec != motion.spec || was_busy != motion.is_busy) {
         RingLayout target = NextLayout(view, motion, spec);
         // If only labels change, a motion continues. Frequent changes would otherwise stall it.
         if (target.node_centers != motion.target.node_centers) {

@@ -83,6 +83,8 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\nset latency 10ms\n", {raft::course::TargetKind::kServer, 0, 0});
     CHECK_FALSE(screen.ShowsText("was 0"));
+    raft::sim::Cluster earlier = screen.history.cluster();
+    screen.app_state.earlier_cluster = &earlier;
     screen.Play("timeout S1\n");
     screen.Frame();
     CHECK(screen.ShowsText("was none"));
@@ -90,6 +92,7 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     // It stays until the next step, which has other changes.
     screen.Frame();
     CHECK(screen.ShowsText("was none"));
+    earlier = screen.history.cluster();
     screen.Play("put x 1 to S2\n");
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was none"));
