@@ -12,6 +12,7 @@
 #include "app/shell/follow_workspace.h"
 #include "app/shell/share_link.h"
 #include "app/shell/view_input.h"
+#include "raft/sim/commands/history_commands.h"
 
 namespace app::shell {
 
@@ -29,6 +30,10 @@ struct Dispatcher {
         if (PassesTitleSlide(intent)) return;
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(session::ForStudent(*request, ui));
+        // A selection that was made for an action would direct the next one too.
+        if (const auto* const command = std::get_if<raft::sim::Command>(&intent);
+            command != nullptr && command->Is<raft::sim::Undo>() && !workspace.undo_text().empty())
+            ui.selected_target = {};
         workspace.Apply(intent);
         if (std::holds_alternative<views::Restart>(intent)) {
             // The user's tab stays, instead of the one that the script opens with.

@@ -135,10 +135,12 @@ std::string WaitingText(const View& view, const raft::MembershipChange& change) 
                                {{"server", view.translator.Server(change.server)}});
 }
 
-// Finding a suggestion simulates the cluster, so it is kept until the next milestone or action.
+// Finding a suggestion simulates the cluster, so while time runs it is kept until the next
+// milestone or action. A paused run has the suggestion of its moment.
 const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& view) {
     struct Cache {
         std::array<std::uint64_t, 4> version{};
+        raft::sim::Position position{};
         Micros first_tried_at = 0;
         Micros retry_at = 0;
         std::optional<raft::course::Suggestion> suggestion{};
@@ -149,15 +151,18 @@ const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& vie
     const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),
                                                history.position().action_count,
                                                history.jump_count()};
+    const bool is_paused = !view.app_state.playing && !view.app_state.is_animating_step;
+    const bool is_same =
+        version == cache.version && (!is_paused || cache.position == history.position());
     // Without a suggestion, it looks again at growing intervals.
-    const bool is_same = version == cache.version;
     if (is_same && (cache.suggestion || history.now() < cache.retry_at)) return cache.suggestion;
     const Micros first_tried_at = is_same ? cache.first_tried_at : history.now();
-    cache = {version, first_tried_at,
+    cache = {version, history.position(), first_tried_at,
              history.now() + (history.now() - first_tried_at) / 4 +
                  view.cluster.options().latency.high + 1};
     // In the past, the run already has a next step.
-    if (milestones.past().size() == milestones.all().size())
+    if (milestones.past().size() == milestones.all().size() ||
+        view.app_state.narration.has_unseen_future)
         cache.suggestion = raft::course::Suggest(view.cluster, milestones.past());
     return cache.suggestion;
 }

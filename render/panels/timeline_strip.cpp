@@ -37,8 +37,9 @@ struct StripSpan {
 
 // Returns the leaders in rows, each in time order. A leader is in the first row that is free when
 // it is elected, so there is a second row only if a deposed leader has not stepped down by then.
-std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history) {
-    const Lanes lanes(history, Lanes::Until::kEndOfBranch);
+std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history,
+                                               Lanes::Until until) {
+    const Lanes lanes(history, until);
     std::vector<StripSpan> all_spans;
     for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
         bool was_leader = false;
@@ -65,13 +66,14 @@ std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history
     return rows;
 }
 
-std::vector<StripSpan> PartitionSpans(const raft::sim::History& history) {
+std::vector<StripSpan> PartitionSpans(const raft::sim::History& history,
+                                      raft::sim::EventId last_event) {
     std::vector<StripSpan> spans;
     bool was_partitioned = false;
     const raft::sim::IndexedPath path(history, history.branch());
     for (const auto& segment : path.segments()) {
         for (const raft::sim::PartitionBand& band : segment.event_index->partition_bands()) {
-            if (band.previous_event > segment.last_event) break;
+            if (band.previous_event > std::min(segment.last_event, last_event)) break;
             if (band.is_partitioned && !was_partitioned) spans.push_back({.from = band.at});
             if (!band.is_partitioned && was_partitioned) spans.back().to = band.at;
             was_partitioned = band.is_partitioned;
@@ -81,7 +83,7 @@ std::vector<StripSpan> PartitionSpans(const raft::sim::History& history) {
 }
 
 struct StripSpans {
-    std::array<std::uint64_t, 5> version{};  // Of the history that they were read from.
+    std::array<std::uint64_t, 6> version{};  // Of the history that they were read from.
     std::vector<std::vector<StripSpan>> leader_rows{};
     std::vector<StripSpan> partitions{};
 };
@@ -93,11 +95,21 @@ const StripSpans& CachedStripSpans(const View& view) {
     std::uint64_t band_count = branch.event_index.partition_bands().size();
     for (const auto& server_bands : branch.event_index.state_bands())
         band_count += server_bands.size();
-    const std::array<std::uint64_t, 5> version{history.restart_count(), history.change_count(),
-                                               history.branch(), branch.overwrite_count,
-                                               band_count};
+    // A hidden future may begin at this very instant, so only its events tell it from the past.
+    const bool hides_future = view.app_state.narration.has_unseen_future;
+    const raft::sim::EventId last_event =
+        hides_future ? view.cluster.last_event() : std::numeric_limits<raft::sim::EventId>::max();
+    const std::array<std::uint64_t, 6> version{history.restart_count(),
+                                               history.change_count(),
+                                               history.branch(),
+                                               branch.overwrite_count,
+                                               band_count,
+                                               last_event};
     auto& spans = view.SessionViewState<StripSpans>();
-    if (spans.version != version) spans = {version, LeaderRows(history), PartitionSpans(history)};
+    if (spans.version == version) return spans;
+    spans = {version,
+             LeaderRows(history, hides_future ? Lanes::Until::kNow : Lanes::Until::kEndOfBranch),
+             PartitionSpans(history, last_event)};
     return spans;
 }
 
@@ -170,9 +182,11 @@ std::vector<StripFork> StripForks(const View& view) {
         if (!branch.parent) continue;
         const raft::sim::Branch& parent_branch = history.branches()[*branch.parent];
         // A lesson runner that has run ahead must not give the future away.
-        const Micros old_end = view.app_state.narration.has_unseen_future
-                                   ? branch.fork_position.at
-                                   : parent_branch.end_position.at;
+        const Narration& narration = view.app_state.narration;
+        const Micros old_end =
+            narration.has_unseen_future && narration.state != Narration::State::kInactive
+                ? branch.fork_position.at
+                : parent_branch.end_position.at;
         forks.push_back({branch.fork_position, old_end, branch.name, parent_branch.name});
     }
     return forks;
@@ -389,10 +403,12 @@ class TimelineStrip {
 
     // Later violations are usually consequences of the first.
     void DrawFirstViolation() {
-        const auto milestones = MilestonesOf(view_).all();
+        const auto milestones = view_.app_state.narration.has_unseen_future
+                                    ? MilestonesOf(view_).past()
+                                    : MilestonesOf(view_).all();
         const auto first = std::ranges::find_if(
             milestones, &raft::explain::Fact::Is<raft::explain::facts::Violated>);
-        if (first == milestones.end() || first->at > run_end_) return;
+        if (first == milestones.end()) return;
         const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);
         canvas_.Line({center.x, violation_sign_.max.y}, {center.x, track_.max.y},
@@ -409,10 +425,12 @@ class TimelineStrip {
         float label_right_limit = area_.max.x + theme_.spacing.small;  // Labels end left of this.
         Micros until = run_end_;
         for (auto branch = path.rbegin(); branch != path.rend(); ++branch) {
-            const raft::sim::Position fork = history.EndPositionOn(*branch, history.branch());
+            raft::sim::Position end = history.EndPositionOn(*branch, history.branch());
+            if (view_.app_state.narration.has_unseen_future)
+                end = std::min(end, history.position());
             const auto& branch_actions = history.branches()[*branch].actions;
             const auto is_shown = [&](const raft::sim::HistoryAction& candidate) {
-                return candidate.position < fork && candidate.position.at <= until;
+                return candidate.position < end && candidate.position.at <= until;
             };
             for (auto next =
                      std::partition_point(branch_actions.begin(), branch_actions.end(), is_shown);

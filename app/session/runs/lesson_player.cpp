@@ -157,6 +157,9 @@ static raft::LocalizedText SideRunTitle(const raft::sim::History& history,
 raft::course::Narration LessonPlayer::narration() const {
     const LoadedScript& script = document_.script();
     raft::course::Narration narration = lesson_runner_.CurrentNarration();
+    // What was undone stays in the history only for Redo.
+    const auto undone = document_.undo_stack().NextUndone(document_.history());
+    narration.has_unseen_future |= undone && undone->position == document_.history().position();
     narration.kind = script.kind;
     narration.lesson_number = script.lesson_number;
     narration.takeaway = script.takeaway;

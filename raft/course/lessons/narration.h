@@ -165,8 +165,8 @@ struct Narration {
     // In a side run from a slide: requests created earlier only set up the slide, and are hidden.
     Micros first_shown_request_time = 0;
     bool can_go_back = false;
-    // The simulation has been run ahead to the next page, so the student has not yet seen the
-    // history after the current time.
+    // The history after the current position is not to be shown: the simulation has been run ahead
+    // to the next page, or the user has undone it.
     bool has_unseen_future = false;
 
     RunKind kind = RunKind::kScenario;
