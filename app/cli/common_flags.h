@@ -54,9 +54,10 @@ std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
 // "3..7", or one number.
 [[nodiscard]] ValueSyntax<session::NumberRange> RangeSyntax(const char* example);
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
-// Simulated seconds per second, as "0.05" or "1/20"; "auto" gives `kAutoSpeed`.
-[[nodiscard]] ValueSyntax<double> SpeedSyntax();
-constexpr double kAutoSpeed = 0;
+// Simulated seconds per second, as "0.05" or "1/20"; "play" for the pace of Play; or "auto", which
+// gives `kAutoSpeed`. That is no speed, and leaves the choice to the subcommand.
+[[nodiscard]] ValueSyntax<raft::explain::Speed> SpeedSyntax();
+constexpr raft::explain::Speed kAutoSpeed{.factor = 0};
 [[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();  // "WxH", from 320x240 to 7680x4320.
 [[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
 [[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();

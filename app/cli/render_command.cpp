@@ -85,7 +85,7 @@ struct RenderFlags {
     std::optional<session::TimeSpec> from{};
     std::optional<session::TimeSpec> to{};
     std::optional<session::NumberRange> pages{};
-    std::optional<double> speed{};
+    std::optional<raft::explain::Speed> speed{};
     exports::FigureOptions figure{};
     exports::VideoOptions video{};
 };
@@ -238,8 +238,8 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
              flags.video.target_duration,
              _("Scale the automatic speed to this playing time, such as 20s"));
     args.Add("--speed", SpeedSyntax(), flags.speed,
-             _("auto (the default), which slows down for events, or simulated seconds per second, "
-               "from 1/1000 to 10"));
+             _("auto (the default), which stops for each caption; play, as in the window; or "
+               "simulated seconds per second, from 1/1000 to 10"));
     args.Add("--captions", flags.video.narrated,
              _("Stop at each text of the script, long enough for it to be read"));
     args.AddRepeatable(
@@ -331,15 +331,14 @@ std::optional<Error> CheckFlagsWithoutOutput(const CommandLine& args) {
 std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderFlags& flags,
                                           RenderOptions& options) {
     // Each of these pairs would set the pace, or the captions, in two ways.
-    const bool fixed_speed = flags.speed.value_or(kAutoSpeed) != kAutoSpeed;
+    const bool has_speed = flags.speed.value_or(kAutoSpeed) != kAutoSpeed;
     for (const char* const narration_flag : {"--page", "--captions"}) {
         for (const char* const other_flag : {"--length", "--caption"}) {
             if (auto error = args.Conflict(narration_flag, other_flag)) return error;
         }
-        if (auto error = args.Conflict(narration_flag, "--speed"); error && fixed_speed)
-            return error;
+        if (auto error = args.Conflict(narration_flag, "--speed"); error && has_speed) return error;
     }
-    if (auto error = args.Conflict("--speed", "--length"); error && fixed_speed) return error;
+    if (auto error = args.Conflict("--speed", "--length"); error && has_speed) return error;
     options.narrated_by_default = !flags.from && !flags.to && !flags.speed &&
                                   !flags.video.target_duration && flags.video.captions.empty();
     exports::VideoOptions& video = options.video.emplace(flags.video);
@@ -348,7 +347,7 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
     video.range_end = flags.to;
     video.page_range = flags.pages;
     video.narrated = video.narrated || video.page_range;
-    if (fixed_speed) video.speed = raft::explain::SpeedFrom(*flags.speed);
+    if (has_speed) video.speed = flags.speed;
     const bool is_gif = video.format == exports::VideoFormat::kGif;
     if (!args.HasFlag("--fps")) video.fps = views::DefaultFps(video.format);
     if (is_gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};

@@ -59,8 +59,8 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     args.Add("--at", DurationSyntax("300ms"), start.start_time,
              _("Skip to this time, such as 300ms"));
     args.Add("--speed", SpeedSyntax(), start.speed,
-             _("auto (the default), which slows down for events, or simulated seconds per second, "
-               "from 1/1000 to 10"));
+             _("play (the default), which slows down for messages, or simulated seconds per "
+               "second, from 1/1000 to 10"));
     args.Add("--seed", SeedSyntax(), start.seed, _("Random seed (default: the script's own)"));
     args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
     args.Add("--theme", ThemeSyntax(), options.theme, _("Color theme"));
@@ -78,7 +78,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
         Print("Raftarium " RAFTARIUM_VERSION "\n");
         return 0;
     }
-    if (start.speed == kAutoSpeed) start.speed.reset();
+    if (start.speed == kAutoSpeed) start.speed = {};
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
     if (session::IsLink(start.file)) {

@@ -24,8 +24,6 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
                              lines.back().command.Is<raft::sim::AskReconstruct>();
     const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
     Run& visible = workspace.run();
-    visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
-                                     HasLessonLayout(visible.script().kind));
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
     visible.document().SetAnimatesSteps(platform.animates_steps && !ui.reduced_motion);

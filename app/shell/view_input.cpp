@@ -93,7 +93,6 @@ struct ScriptFigure {
 
 views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
     Document& document = run.document();
-    const bool paced = document.uses_auto_pacing() && !run.lesson().lesson_runner().active();
     session::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     return {
@@ -122,8 +121,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .script_error =
             document.script_problem() ? document.script_problem()->message : raft::LocalizedText(),
         .playing = run.playing(),
-        .auto_speed = document.auto_speed(),
-        .speed = paced ? raft::explain::TypicalAutoSpeed(run.cluster()) : run.speed(),
+        .speed = document.playback().speed(),
         .at_end = document.at_end(),
         .notice = document.notice(),
         .narration = run.narration(),
@@ -141,20 +139,22 @@ void AddFocusedEvent(Run& run, views::AppState& app_state) {
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     const session::Activity activity = run.lesson().activity();
     const bool is_narrated = run.lesson().lesson_runner().active();
-    if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
-        activity == session::Activity::kInScene || app_state.scrubber.is_rewound ||
-        (is_narrated && run.playing()))
-        return AddFocusedEvent(run, app_state);
     Document& document = run.document();
+    // No event is in focus during Play: the picture would have left it behind at once.
+    if (run.playing() && !is_narrated && !document.ignores_script_pauses()) {
+        app_state.latest_milestone = &document.latest_milestone();
+        return;
+    }
+    if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
+        activity == session::Activity::kInScene || app_state.scrubber.is_rewound || run.playing())
+        return AddFocusedEvent(run, app_state);
     const Document::ToldStep step = document.StepToTell();
     app_state.step_size = step.size;
     app_state.step = step.caption;
-    app_state.is_animating_step = step.is_past;
-    app_state.is_between_captions = step.is_past && run.playing() && document.is_paced();
-    // A page keeps its mark until the user steps. At a fixed speed, the caption lags behind.
-    const bool follows_step = is_narrated ? document.has_stepped_here() || document.is_stepping()
-                                          : !run.playing() || document.is_paced();
-    if (!follows_step) return AddFocusedEvent(run, app_state);
+    app_state.is_animating_step = document.is_stepping();
+    // A page keeps its mark until the user steps.
+    if (is_narrated && !document.has_stepped_here() && !document.is_stepping())
+        return AddFocusedEvent(run, app_state);
     app_state.focused_event = document.EventOfStep();
 }
 
@@ -169,10 +169,12 @@ void AddEarlierCluster(Run& run, views::AppState& app_state) {
             app_state.earlier_cluster = earlier;
         return;
     }
-    // A highlight that does not wait to be read would only flicker.
-    const bool is_video = document.ignores_script_pauses();
-    const bool shows_round = document.is_paced() && (app_state.step != nullptr || is_video);
-    if (run.playing() && !shows_round) return;
+    // Of all playback, only a video at its automatic pace lingers on a round. A highlight would
+    // otherwise flicker, and so it would under load.
+    const bool lingers = document.ignores_script_pauses() &&
+                         !document.playback().speed().is_fixed &&
+                         !raft::explain::IsUnderLoad(run.cluster());
+    if (run.playing() && !lingers) return;
     // Dragging the timeline passes many steps, and must stay smooth.
     app_state.earlier_cluster =
         document.ClusterBeforeStep(run.playing() || !ImGui::IsAnyItemActive());

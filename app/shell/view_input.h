@@ -17,7 +17,7 @@ namespace app::shell {
                                          const Platform& platform);
 // Puts the latest notable event in focus, as on a page, in a figure and in a video.
 void AddFocusedEvent(Run& run, views::AppState& app_state);
-// Adds the step for the caption, and the event in focus.
+// Adds the step for the caption and the event in focus or, during Play, the latest milestone.
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state);
 // Adds the state before the latest step or, on a page, that of the previous page.
 void AddEarlierCluster(Run& run, views::AppState& app_state);

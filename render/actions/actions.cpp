@@ -129,24 +129,16 @@ ActionSpec WithScope(ActionScope scope, ActionSpec spec) {
 
 // ---- Playback ----
 
-// The speed that Faster and Slower start from.
-double FixedSpeed(const View& view) {
-    return explain::ToDouble(view.app_state.auto_speed ? explain::kSpeedDefault
-                                                       : view.app_state.speed);
-}
-
 void AppendSpeedActions(std::vector<ActionSpec>& specs) {
+    const auto change_by = [](explain::Speed (*change)(explain::Speed)) {
+        return [=](const View& view) { view.PostIntent(SetSpeed{change(view.app_state.speed)}); };
+    };
     specs.push_back(
-        MakeAction(_("Faster"), _("Increase the playback speed."), {'+'}, [](const View& view) {
-            view.PostIntent(SetSpeed{raft::explain::Faster(FixedSpeed(view))});
-        }));
+        WithScope(ActionScope::kTasks, MakeAction(_("Faster"), _("Increase the playback speed."),
+                                                  {'+'}, change_by(explain::Faster), WhyNoSpeed)));
     specs.push_back(
-        MakeAction(_("Slower"), _("Decrease the playback speed."), {'-'}, [](const View& view) {
-            view.PostIntent(SetSpeed{raft::explain::Slower(FixedSpeed(view))});
-        }));
-    specs.push_back(MakeAction(_("Automatic speed"),
-                               _("Pass quickly over waiting, and slow down for events."), {},
-                               PostsIntent(SetAutoSpeed{})));
+        WithScope(ActionScope::kTasks, MakeAction(_("Slower"), _("Decrease the playback speed."),
+                                                  {'-'}, change_by(explain::Slower), WhyNoSpeed)));
 }
 
 std::vector<ActionSpec> PlaybackActions() {
@@ -194,9 +186,9 @@ std::vector<ActionSpec> PlaybackActions() {
     specs.push_back(MakeAction(_("Go to the end"), _("Go to the latest point of this branch."),
                                {ImGuiKey_End},
                                PostsCommand(sim::GoTo{.kind = sim::GoTo::Kind::kEnd})));
-    AppendSpeedActions(specs);
     for (std::size_t i = first_sandbox_action; i < specs.size(); ++i)
         specs[i].scope = ActionScope::kSandbox;
+    AppendSpeedActions(specs);
     return specs;
 }
 
@@ -665,6 +657,13 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
         (runs_cluster && view.cluster.is_draw_only()))
         return view.cluster.WhyReadOnly();
     return spec.disabled_reason ? spec.disabled_reason(view) : MsgId();
+}
+
+MsgId WhyNoSpeed(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    return narration.state != Narration::State::kInactive && !narration.in_side_run
+               ? _("A narrated scenario plays at its own speed.")
+               : MsgId();
 }
 
 bool IsOn(const UiState& ui, const ActionSpec& spec) {

@@ -121,6 +121,8 @@ struct ActionSpec {
 
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
 [[nodiscard]] MsgId DisabledReason(const View& view, const ActionSpec& spec);
+// Returns why the speed cannot be changed; empty if it can.
+[[nodiscard]] MsgId WhyNoSpeed(const View& view);
 // Return the state of a toggle; false for an action that is not a toggle.
 [[nodiscard]] bool IsOn(const UiState& ui, const ActionSpec& spec);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);

@@ -227,21 +227,24 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};
-    const auto link = [&](const char* id, const MsgId& label) {
+    const auto link = [&](const char* id, const raft::LocalizedText& text) {
+        const std::string label = view.translator.Say(text);
         const float right = at.x;
-        at.x -= canvas.MeasureText(view.Say(label), style).x + theme.spacing.large;
+        at.x -= canvas.MeasureText(label, style).x + theme.spacing.large;
         if (at.x < 0) return false;
         canvas.FillRect({{at.x, bar.min.y}, {right, bar.max.y}}, 0, theme.card_fill);
-        return TextLink(view, id, view.Say(label), at + Vec2{theme.spacing.large / 2, 0}, style)
-            .clicked;
+        return TextLink(view, id, label, at + Vec2{theme.spacing.large / 2, 0}, style).clicked;
     };
     if (link("###present", _("Exit"))) ExitSlides(view);
     if (view.app_state.narration.has_left_page()) {
+        if (link("###undo", SpecOf(Action::kUndo).title)) Perform(view, Action::kUndo);
         if (link("###small-step", _("Small step"))) Perform(view, Action::kSmallStep);
         if (link("###step", _("Step"))) Perform(view, Action::kStep);
         if (link("###play", view.app_state.playing ? _("Pause") : _("Play")))
             Perform(view, Action::kPlay);
         if (link("###back", _("Back", "playback"))) Perform(view, Action::kBack);
+        if (link("###speed", raft::LocalizedText(SpeedLabel(view))))
+            ToggleSpeedMenu(view, {{at.x, bar.min.y}, bar.max});
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     } else {
         if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
@@ -265,6 +268,8 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         Perform(view, Action::kQrCode);
     if (view.app_state.can_write_pdf && link("###slides-export", _("Export")))
         Perform(view, Action::kExport);
+    if (!view.ui.is_touch_input && link("###screenshot", _("Screenshot")))
+        Perform(view, Action::kScreenshot);
     EndPanel();
 }
 

@@ -73,7 +73,7 @@ struct ExportDialog {
     int frames_with_content = 0;  // Since it was chosen, or the dialog was opened.
     FigureChoices figure{};
     std::vector<ViewKind> clip_views{};  // At most two.
-    int clip_seconds = 15;
+    int clip_seconds = 15;  // 0 for a recording of Play, which takes as long as it does.
     PixelSize clip_size{960, 540};
     bool has_captions = true;
     std::string slides_extension = ".pdf";
@@ -747,8 +747,12 @@ class ExportSheet {
         options.video = {.format = format,
                          .range_start = TimeSpec{range_.clip_start},
                          .range_end = TimeSpec{range_.clip_end},
-                         .target_duration = dialog_.clip_seconds * raft::sim::kSecond,
                          .fps = DefaultFps(format)};
+        if (dialog_.clip_seconds == 0) {
+            options.video->speed.emplace();
+        } else {
+            options.video->target_duration = dialog_.clip_seconds * raft::sim::kSecond;
+        }
         options.size = dialog_.clip_size;
         options.theme = ui_.theme;
         const std::vector<ViewKind>& views = chosen_views();
@@ -907,6 +911,7 @@ class ExportSheet {
         form_.Group(_("Length", "of a clip"));
         for (const int seconds : {5, 10, 15, 20, 30, 60})
             form_.OneOf(std::to_string(seconds) + " s", dialog_.clip_seconds, seconds);
+        form_.OneOf(_("As in Play"), dialog_.clip_seconds, 0);
         form_.Group(_("Picture", "of a clip"));
         for (const PixelSize size : {PixelSize{960, 540}, {1280, 720}, {1920, 1080}}) {
             form_.OneOf(std::to_string(size.width) + "×" + std::to_string(size.height),
@@ -1037,9 +1042,8 @@ class ExportSheet {
 
     // Lets the user choose a range that ends at `limit` at the latest. `text` describes the range.
     void AddRange(Micros& start, Micros& end, Micros limit, const MsgId& text) {
-        form_.Note(view_.translator.Say(text, {{"start", TimeText(start)},
-                                               {"end", TimeText(end)},
-                                               {"seconds", std::to_string(dialog_.clip_seconds)}}));
+        form_.Note(
+            view_.translator.Say(text, {{"start", TimeText(start)}, {"end", TimeText(end)}}));
         if (const std::optional<Rect> area = form_.DrawnArea(48 * theme_.scale)) {
             const Vec2 margin{theme_.spacing.small, 0};  // For the handles.
             DrawTimelineRange(view_, {area->min + margin, area->max - margin}, start, end);
@@ -1096,8 +1100,7 @@ class ExportSheet {
         }
         if (is_clip()) {
             AddRange(range_.clip_start, range_.clip_end, static_cast<Micros>(EndOfRun(view_)),
-                     _("{start} to {end}, played in {seconds} s. Drag the handles to change the "
-                       "range."));
+                     _("{start} to {end}. Drag the handles to change the range."));
         } else if (const OfferedMoment* const moment = MomentWithAxis()) {
             ProposeAxis(*moment);
             AddRange(range_.axis_start, range_.axis_end, moment->at,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/explain/facts/fact_log.h"
 #include "render/actions/actions.h"
 #include "render/course/page_content.h"
 #include "render/course/scrubber.h"
@@ -77,6 +78,24 @@ bool AnnouncesCaption(const View& view) {
     return !view.app_state.narration.is_shown() && !view.app_state.playing;
 }
 
+// Describes what has happened after `event`: while time runs, only the milestones.
+std::vector<std::string> SentencesAfter(const View& view, raft::sim::EventId event) {
+    std::vector<std::string> sentences;
+    if (view.app_state.playing) {
+        for (const raft::explain::Fact& milestone : MilestonesOf(view).past()) {
+            if (milestone.event > event)
+                sentences.push_back(view.translator.Say(DescribeFact(milestone).sentence));
+        }
+        return sentences;
+    }
+    for (const auto& line : view.app_state.recent_events.Lines(false, view.translator)) {
+        // The texts of pages are events too.
+        if (line.event.id > event && !std::holds_alternative<raft::sim::SayEvent>(line.event.body))
+            sentences.push_back(line.sentence);
+    }
+    return sentences;
+}
+
 // Announces the events since the last call. Speech is slow, so a running cluster is summarized.
 void AnnounceEvents(const View& view) {
     constexpr std::size_t kEventsMax = 3;
@@ -96,17 +115,12 @@ void AnnounceEvents(const View& view) {
     const raft::sim::EventId last =
         std::exchange(state.last_announced_event, recent_events.last_event_id());
     if (!has_news || AnnouncesCaption(view) || !view.ui.caption_open) return;
-    std::vector<const std::string*> sentences;
-    for (const raft::explain::EventLine& line : recent_events.Lines(false, view.translator)) {
-        // The texts of pages are events too.
-        if (line.event.id > last && !std::holds_alternative<raft::sim::SayEvent>(line.event.body))
-            sentences.push_back(&line.sentence);
-    }
+    const std::vector<std::string> sentences = SentencesAfter(view, last);
     if (sentences.empty()) return;
     state.seconds_since_events = 0;
     const std::size_t first = sentences.size() - std::min(sentences.size(), kEventsMax);
     if (first > 0) AnnounceIfNew(view, view.Say(_("After several other events:")));
-    for (std::size_t i = first; i < sentences.size(); ++i) AnnounceIfNew(view, *sentences[i]);
+    for (std::size_t i = first; i < sentences.size(); ++i) AnnounceIfNew(view, sentences[i]);
 }
 
 // ---- Screens that are drawn ----

@@ -51,6 +51,21 @@ MsgId PlayLabel(const View& view) {
     return view.app_state.playing ? _("Pause") : _("Play");
 }
 
+constexpr float kClockWidth = 112;  // In unscaled pixels.
+
+// Draws the time above the speed control.
+void DrawClock(const View& view, const Rect& box) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 middle{box.min.x + theme.spacing.tight, box.center().y};
+    TextStyle style{theme.text, theme.font_size.large, FontKind::kMono};
+    const std::string time = TimeText(view.cluster.now());
+    const float available = box.width() - theme.spacing.small;
+    style.size *= std::min(available / canvas.MeasureText(time, style).x, 1.0F);
+    canvas.Text({middle.x, (box.min.y + middle.y) / 2}, time, style);
+    DrawSpeedControl(view, {middle, box.max});
+}
+
 // A colored label in the top bar.
 struct StatusPill {
     const char* id = "";
@@ -452,30 +467,44 @@ class TopBar {
     }
 
     // Present mode has no playback bar, so a presenter without a keyboard needs these.
-    void DrawPresenterControls(bool with_time) {
-        if (view_.shows_controls)
-            DrawAtRight(
-                {.id = "###present", .action = Action::kPresent, .label = view_.Say(_("Exit"))});
-        if (view_.shows_controls && with_time && view_.app_state.has_web_address)
-            DrawAtRight(
-                {.id = "###qr-code", .action = Action::kQrCode, .label = view_.Say(_("QR code"))});
-        if (with_time) DrawRulesSwitch();
-        if (view_.shows_controls) {
-            DrawAtRight({"###small-step", Action::kSmallStep});
-            DrawAtRight({.id = "###step", .action = Action::kStep, .label = view_.Say(_("Step"))});
-            const TopBarButton play{
-                .id = "###play", .action = Action::kPlay, .label = view_.Say(PlayLabel(view_))};
-            DrawButton(play, Right(Measure(view_.Say(_("Pause"))) + 2 * padding_));
-            DrawAtRight({.id = "###back",
-                         .action = Action::kBack,
-                         .label = view_.Say(_("Back", "playback"))});
+    void DrawPresenterControls(bool is_wide) {
+        if (!view_.shows_controls) {
+            if (is_wide) DrawPresenterClock();
+            return;
         }
-        // A warning beside the two usual pills needs the room of the clock.
-        if (!with_time || StatusPills(view_).size() > 2) return;
-        const Rect box = Right(104 * theme_.scale);
-        canvas_.Text({box.max.x - theme_.spacing.small, box.center().y},
-                     TimeText(view_.cluster.now()),
-                     {theme_.text_muted, theme_.font_size.body, FontKind::kMono, Align::kRight});
+        DrawAtRight(
+            {.id = "###present", .action = Action::kPresent, .label = view_.Say(_("Exit"))});
+        if (is_wide) {
+            const Rect camera = Right(rect_.height()).Inset(theme_.spacing.tight);
+            if (IconButton(view_, "###screenshot", Icon::kCamera, camera, {.borderless = true}))
+                Perform(view_, Action::kScreenshot);
+            ActionTooltip(view_, Action::kScreenshot);
+            if (view_.app_state.has_web_address) {
+                DrawAtRight({.id = "###qr-code",
+                             .action = Action::kQrCode,
+                             .label = view_.Say(_("QR code"))});
+            }
+            DrawRulesSwitch();
+            DrawAtRight({"###undo", Action::kUndo});
+        }
+        DrawAtRight({"###small-step", Action::kSmallStep});
+        DrawAtRight({.id = "###step", .action = Action::kStep, .label = view_.Say(_("Step"))});
+        const TopBarButton play{
+            .id = "###play", .action = Action::kPlay, .label = view_.Say(PlayLabel(view_))};
+        DrawButton(play, Right(Measure(view_.Say(_("Pause"))) + 2 * padding_));
+        DrawAtRight(
+            {.id = "###back", .action = Action::kBack, .label = view_.Say(_("Back", "playback"))});
+        if (is_wide) DrawPresenterClock();
+    }
+
+    void DrawPresenterClock() {
+        if (StatusPills(view_).size() <= 2)
+            return DrawClock(view_,
+                             Right(kClockWidth * theme_.scale).Inset(theme_.spacing.hairline));
+        // A warning beside the two usual pills needs the room of the time.
+        if (!WhyNoSpeed(view_).empty()) return;
+        const auto speed = raft::explain::SpeedText(view_.app_state.speed);
+        DrawSpeedControl(view_, Right(Measure(view_.translator.Say(speed)) + 3 * padding_));
     }
 
     // Draws the pills, shortened until `title_width` pixels remain for the title.
@@ -716,7 +745,11 @@ class PlaybackRow {
         const Rect box = Slot(free_area_.min.x, LinkWidth(Action::kSmallStep));
         free_area_.min.x = box.max.x;
         Link("###small-step", Action::kSmallStep, box);
-        DrawClock();
+        const Rect clock =
+            Slot(free_area_.min.x + theme_.spacing.tight,
+                 Clamp(free_area_.width(), 60 * theme_.scale, kClockWidth * theme_.scale));
+        free_area_.min.x = clock.max.x + theme_.spacing.medium;
+        DrawClock(view_, clock);
     }
 
     // Draws the links at the right end, and the timeline in the space that remains. The main menu
@@ -789,20 +822,6 @@ class PlaybackRow {
         if (!DisabledReason(view_, SpecOf(action)).empty()) color = color.WithAlpha(0.55F);
         canvas_.Text(box.center(), view_.Say(SpecOf(action).title),
                      {color, theme_.font_size.small, FontKind::kSemiBold, Align::kCenter});
-    }
-
-    // Draws the time above the speed control.
-    void DrawClock() {
-        const Rect box = Slot(free_area_.min.x + theme_.spacing.tight,
-                              Clamp(free_area_.width(), 60 * theme_.scale, 112 * theme_.scale));
-        free_area_.min.x = box.max.x + theme_.spacing.medium;
-        const float middle = box.center().y;
-        TextStyle style{theme_.text, theme_.font_size.large, FontKind::kMono};
-        const std::string time = TimeText(view_.cluster.now());
-        const float available = box.width() - theme_.spacing.small;
-        style.size *= std::min(available / canvas_.MeasureText(time, style).x, 1.0F);
-        canvas_.Text({box.min.x + theme_.spacing.tight, (box.min.y + middle) / 2}, time, style);
-        DrawSpeedControl(view_, {{box.min.x + theme_.spacing.tight, middle}, box.max});
     }
 
     const View& view_;

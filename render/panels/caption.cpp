@@ -101,8 +101,9 @@ std::string StateCaption(const View& view) {
     const auto leader = view.cluster.leader();
     std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
     if (!advice.empty()) return advice;
-    return view.translator.Say(
-        raft::explain::DescribeState(view.cluster, SettingsOf(view).hides_commands));
+    return view.translator.Say(raft::explain::DescribeState(
+        view.cluster, {.hides_commands = SettingsOf(view).hides_commands,
+                       .names_candidates = !view.app_state.playing}));
 }
 
 // Most frames of Play only move the messages, and need not examine the cluster again.
@@ -119,21 +120,25 @@ const std::string& StateCaptionDuringPlay(const View& view) {
     return cache.text;
 }
 
-// Returns the step that the caption may describe, or null. A page has its own text, and a step's
-// sentence may name fields that a lesson has not introduced.
-const raft::explain::StepCaption* StepToTell(const View& view) {
+// Returns whether the caption may describe a step or a milestone. A page has its own text, and
+// those sentences may name fields that a lesson has not introduced.
+bool TellsEvents(const View& view) {
     const Narration& narration = view.app_state.narration;
-    if (view.figure_panel != nullptr || !view.ui.caption_open) return nullptr;
-    if (view.ui.slide && view.ui.slide->caption) return nullptr;
+    if (view.figure_panel != nullptr || !view.ui.caption_open) return false;
+    if (view.ui.slide && view.ui.slide->caption) return false;
     if (view.IsQuestionOpen() || narration.task_is_untouched || view.cluster.is_draw_only())
-        return nullptr;
-    const bool is_told = view.InLesson() && !view.OnSlide()
-                             ? view.StudentHasControl() && !view.HidesDetails() &&
-                                   !SettingsOf(view).has_explicit_fields &&
-                                   !IsPhoneWidth(WindowSize().x, view.theme.scale)
-                             : !narration.is_shown() || view.StudentHasControl() ||
-                                   narration.state == Narration::State::kEnded;
-    return is_told ? view.app_state.step : nullptr;
+        return false;
+    if (view.InLesson() && !view.OnSlide()) {
+        return view.StudentHasControl() && !SettingsOf(view).has_explicit_fields &&
+               !IsPhoneWidth(WindowSize().x, view.theme.scale);
+    }
+    return !narration.is_shown() || view.StudentHasControl() ||
+           narration.state == Narration::State::kEnded;
+}
+
+// Returns the step that the caption may describe, or null.
+const raft::explain::StepCaption* StepToTell(const View& view) {
+    return TellsEvents(view) ? view.app_state.step : nullptr;
 }
 
 // Returns advice that takes priority over the details of `step`; empty if there is none.
@@ -304,12 +309,6 @@ float DetailLineFontSize(const View& view) {
     return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
 }
 
-// In Play, a step's text disappears when the next round begins, as a subtitle does. No message then
-// arrives under the caption of an earlier round.
-bool IsCaptionBlank(const View& view) {
-    return view.app_state.is_between_captions && !OverridingText(view);
-}
-
 // A step's text turns gray while the next step is being animated.
 Color StepTextColor(const View& view) {
     const bool is_past = view.app_state.is_animating_step && view.app_state.step != nullptr;
@@ -319,7 +318,7 @@ Color StepTextColor(const View& view) {
 // Draws the detail line into the current window, at a font size of at most `size`.
 void DrawDetails(const View& view, const Rect& box, float size) {
     const Theme& theme = view.theme;
-    const std::string details = IsCaptionBlank(view) ? "" : DetailText(view);
+    const std::string details = DetailText(view);
     const MessageDescription message = DescribeFocusedMessage(view);
     const std::string fields = raft::Join(message.fields, "   ");
     std::array<CaptionParagraph, 2> paragraphs{
@@ -337,7 +336,6 @@ void DrawDetails(const View& view, const Rect& box, float size) {
 }
 
 CaptionParagraph SentenceParagraph(const View& view) {
-    if (IsCaptionBlank(view)) return {};
     return {CaptionText(view), CaptionIsError(view) ? view.theme.alarm : StepTextColor(view),
             FontKind::kSemiBold};
 }
@@ -415,8 +413,10 @@ std::string CaptionText(const View& view) {
 }
 
 std::string DetailText(const View& view) {
-    const raft::explain::StepCaption* const step = StepToTell(view);
-    if (step == nullptr || CaptionIsError(view)) return {};
+    if (!TellsEvents(view) || CaptionIsError(view)) return {};
+    if (view.InPlay()) return view.translator.Say(*view.app_state.latest_milestone);
+    const raft::explain::StepCaption* const step = view.app_state.step;
+    if (step == nullptr) return {};
     std::string sentence = view.translator.Say(step->sentence);
     if (std::string advice = AdviceOn(view, *step); !advice.empty()) return advice;
     if (sentence.empty()) return view.translator.Say(step->details);
@@ -503,56 +503,41 @@ void DrawFocusedMessage(const View& view, const Rect& area) {
 namespace {
 
 struct SpeedMenu {
-    Rect anchor{};  // The control, above which the menu opens.
+    Rect anchor{};  // The control, beside which the menu opens.
 };
 
 }  // namespace
 
 void DrawSpeedMenu(const View& view, Vec2 screen) {
-    const Rect& anchor = view.ViewState<SpeedMenu>().anchor;
-    constexpr std::size_t kColumns = 3;
     const Theme& theme = view.theme;
     const float gap = theme.spacing.tight;
     const float margin = theme.spacing.medium;
-    const Vec2 cell_size{68 * theme.scale, 36 * theme.scale};
-    const float width = kColumns * (cell_size.x + gap) - gap;
-    const char* const explanation = view.Say(
-        _("Auto slows down for events that matter. At 1×, the cluster runs in real time."));
+    const float row_height = 36 * theme.scale;
+    const auto width_of = [&](raft::explain::Speed speed) {
+        return (speed.is_fixed ? 96.0F : 46.0F) * theme.scale;
+    };
+    float width = -gap;
+    for (const auto speed : raft::explain::kSpeedPresets) width += width_of(speed) + gap;
+    const char* const explanation =
+        view.Say(_("Except in real time, the clock slows down while messages are in flight."));
     const float text_height =
         WrappedHeight(view, explanation, FontKind::kRegular, theme.font_size.small, width);
-    // "Auto" takes the cells that the presets leave free in the first row.
-    const std::size_t preset_count = raft::explain::kSpeedPresets.size();
-    const std::size_t rows = preset_count / kColumns + 1;
-    const std::size_t first_preset_cell = rows * kColumns - preset_count;
-    const Vec2 size{width + 2 * margin, static_cast<float>(rows) * (cell_size.y + gap) + gap +
-                                            text_height + 2 * margin};
+    const Vec2 size{width + 2 * margin, row_height + 2 * gap + text_height + 2 * margin};
+    const Rect& anchor = view.ViewState<SpeedMenu>().anchor;
+    const bool is_above = anchor.center().y > screen.y / 2;
     const Vec2 corner{std::max(std::min(anchor.min.x, screen.x - size.x - gap), 0.0F),
-                      std::max(anchor.min.y - gap - size.y, 0.0F)};
+                      is_above ? std::max(anchor.min.y - gap - size.y, 0.0F) : anchor.max.y + gap};
     bool stays_open = BeginDialog(view, "###speed-menu", corner, {0, 0}, size);
-    const auto cell_at = [&](std::size_t index) {
-        const std::size_t row = index / kColumns;
-        const Vec2 at =
-            corner + Vec2{margin + static_cast<float>(index % kColumns) * (cell_size.x + gap),
-                          margin + static_cast<float>(row) * (cell_size.y + gap)};
-        return Rect{at, at + cell_size};
-    };
-    const AppState& app_state = view.app_state;
-    if (TextButton(view, "###speed-auto", view.Say(_("Auto", "playback speed")),
-                   {cell_at(0).min, cell_at(first_preset_cell - 1).max},
-                   {.primary = app_state.auto_speed})) {
-        view.PostIntent(SetAutoSpeed{});
-        stays_open = false;
-    }
-    for (std::size_t i = 0; i < preset_count; ++i) {
-        const raft::explain::Speed speed =
-            raft::explain::SpeedFrom(raft::explain::kSpeedPresets[i]);
-        const std::string id = "###speed-" + std::to_string(speed);
-        if (TextButton(view, id.c_str(), raft::explain::SpeedText(speed),
-                       cell_at(first_preset_cell + i),
-                       {.primary = !app_state.auto_speed && speed == app_state.speed})) {
-            view.PostIntent(SetSpeed{raft::explain::kSpeedPresets[i]});
+    Vec2 at = corner + Vec2{margin, margin};
+    for (const auto speed : raft::explain::kSpeedPresets) {
+        const raft::LocalizedText label = raft::explain::SpeedText(speed);
+        if (TextButton(view, ("###speed-" + label.english()).c_str(), view.translator.Say(label),
+                       {at, at + Vec2{width_of(speed), row_height}},
+                       {.primary = speed == view.app_state.speed})) {
+            view.PostIntent(SetSpeed{speed});
             stays_open = false;
         }
+        at.x += width_of(speed) + gap;
     }
     DrawWrappedText(view, corner + Vec2{margin, size.y - margin - text_height}, explanation,
                     FontKind::kRegular, theme.font_size.small, theme.text_muted, width);
@@ -560,40 +545,35 @@ void DrawSpeedMenu(const View& view, Vec2 screen) {
     if (!stays_open) view.ui.Close(Dialog::kSpeedMenu);
 }
 
+std::string SpeedLabel(const View& view) {
+    const raft::explain::Speed speed = view.app_state.speed;
+    std::string value = view.translator.Say(raft::explain::SpeedText(speed));
+    return speed.is_fixed ? value : view.translator.Say(_("Speed: {speed}"), {{"speed", value}});
+}
+
+void ToggleSpeedMenu(const View& view, const Rect& control) {
+    view.ViewState<SpeedMenu>().anchor = control;
+    if (view.ui.IsOpen(Dialog::kSpeedMenu)) return view.ui.Close(Dialog::kSpeedMenu);
+    view.ui.Open(Dialog::kSpeedMenu);
+}
+
 void DrawSpeedControl(const View& view, const Rect& rect) {
     if (!view.shows_controls) return;
+    if (!WhyNoSpeed(view).empty()) return view.ui.Close(Dialog::kSpeedMenu);
     const Theme& theme = view.theme;
-    const AppState& app_state = view.app_state;
-    // The lesson runner sets its own pace from page to page.
-    const bool is_narrated = app_state.narration.state != Narration::State::kInactive &&
-                             !app_state.narration.in_side_run;
-    const std::string value = app_state.auto_speed || is_narrated
-                                  ? view.Say(_("Auto", "playback speed"))
-                                  : raft::explain::SpeedText(app_state.speed);
-    const bool clicked = InvisibleButtonAt("###speed", rect);
-    const bool hovered = ImGui::IsItemHovered() && !is_narrated;
-    const char* const disabled_reason = view.Say(_("A narrated scenario plays at its own speed."));
-    if (is_narrated) TooltipForLastItem(view, disabled_reason);
-    if (is_narrated && clicked) view.ui.toast_text = disabled_reason;
-
+    if (InvisibleButtonAt("###speed", rect)) ToggleSpeedMenu(view, rect);
     ImguiCanvas canvas = WindowCanvas(view);
-    const TextStyle style{hovered ? theme.accent : theme.text_muted, theme.font_size.small};
+    const TextStyle style{ImGui::IsItemHovered() ? theme.accent : theme.text_muted,
+                          theme.font_size.small};
     const float caret_size = 12 * theme.scale;
-    std::string label = view.translator.Say(_("Speed: {speed}"), {{"speed", value}});
-    if (canvas.MeasureText(label, style).x + caret_size > rect.width()) label = value;
+    std::string label = SpeedLabel(view);
+    if (canvas.MeasureText(label, style).x + caret_size > rect.width())
+        label = view.translator.Say(raft::explain::SpeedText(view.app_state.speed));
     const Vec2 at{rect.min.x, rect.center().y};
     canvas.Text(at, label, style);
-    if (!is_narrated) {
-        DrawIcon(canvas, Icon::kCaretDown,
-                 at + Vec2{canvas.MeasureText(label, style).x + caret_size * 0.7F, 0},
-                 caret_size * 0.75F, style.color);
-    }
-    view.ViewState<SpeedMenu>().anchor = rect;
-    if (is_narrated || (clicked && view.ui.IsOpen(Dialog::kSpeedMenu))) {
-        view.ui.Close(Dialog::kSpeedMenu);
-    } else if (clicked) {
-        view.ui.Open(Dialog::kSpeedMenu);
-    }
+    DrawIcon(canvas, Icon::kCaretDown,
+             at + Vec2{canvas.MeasureText(label, style).x + caret_size * 0.7F, 0},
+             caret_size * 0.75F, style.color);
 }
 
 }  // namespace render::views

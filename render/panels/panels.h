@@ -34,8 +34,11 @@ void DrawSaveFailure(const View& view, Vec2 screen);
 void DrawTransportBar(const View& view, const Rect& rect);
 void DrawTopMenu(const View& view, Vec2 screen);  // The main menu, Tools or Share.
 void DrawSpeedMenu(const View& view, Vec2 screen);
-// Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
+// Draws the "Speed: 1×" drop-down, left-aligned in `rect`, if the speed can be changed. It needs a
+// width of about 90. The other two functions are its parts, for a bar with another look.
 void DrawSpeedControl(const View& view, const Rect& rect);
+[[nodiscard]] std::string SpeedLabel(const View& view);
+void ToggleSpeedMenu(const View& view, const Rect& control);
 // Draws the whole run into the current window: each term's leader, the partitions, the user's
 // actions and a draggable playhead.
 void DrawTimelineStrip(const View& view, const Rect& area);
@@ -89,6 +92,7 @@ void DrawFocusedMessage(const View& view, const Rect& area);
 // and the description of the current state. The last two are withheld while a question is open.
 [[nodiscard]] std::string CaptionText(const View& view);
 // Returns the step's reason and other changes, or its sentence if the caption has another text.
+// During Play, returns the latest milestone.
 [[nodiscard]] std::string DetailText(const View& view);
 // Returns whether the user has hidden the caption, such as to quiz a class on the latest step. The
 // tabs then withhold that step too, and say so with `kHiddenStepNote`.

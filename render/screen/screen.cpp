@@ -335,7 +335,8 @@ void DrawSlide(const View& view, Vec2 size) {
         !ui.slide->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
     // The caption is at the top, because a video player's controls cover the bottom.
     const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
-    const bool tells_steps = ui.slide->is_interactive && !view.ShowsPageText();
+    const bool records_play = view.InPlay() && ui.caption_open && !ui.slide->caption;
+    const bool tells_steps = (ui.slide->is_interactive || records_play) && !view.ShowsPageText();
     const bool has_caption = ui.caption_open || tells_steps;
     ScreenLayout layout =
         LayOutPresentation(size, title_height + (has_caption ? size.y * 0.15F : 0),

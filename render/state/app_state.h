@@ -173,19 +173,18 @@ struct AppState {
 
     // Playback.
     bool playing = false;
-    bool auto_speed = false;
-    raft::explain::Speed speed =
-        raft::explain::kSpeedDefault;  // With `auto_speed`, the typical one.
-    bool at_end = false;               // No further event will happen without a command.
+    raft::explain::Speed speed{};
+    bool at_end = false;  // No further event will happen without a command.
+    // The second line of the caption, which may be empty. It is set exactly during Play, which the
+    // way between two pages and a video with its own pace are not. Valid for the whole frame.
+    const raft::LocalizedText* latest_milestone = nullptr;
     // `kInput` only while the cursor is where a small step has left it.
     raft::sim::StepSize step_size = raft::sim::StepSize::kRound;
     // The caption of the latest step, or null if there is none to tell: at the start, on a lesson's
-    // page, in a figure, and while Play passes idle time or load. Valid for the whole frame.
+    // page, in a figure, and during Play. Valid for the whole frame.
     const raft::explain::StepCaption* step = nullptr;
     // The cluster is on its way to the next stop, so `step` describes an earlier state.
     bool is_animating_step = false;
-    // Play has left `step` behind, and is about to tell the next one.
-    bool is_between_captions = false;
     // The state before the latest step, or on the previous page; null if no change is to be
     // highlighted. Valid for the whole frame.
     const raft::sim::Cluster* earlier_cluster = nullptr;

@@ -45,6 +45,7 @@ std::string FigureFlags(const FigureOptions& figure) {
 
 std::string VideoFlags(const ExportOptions& options, const VideoOptions& video) {
     std::string text = TimeFlag("--from", video.range_start) + TimeFlag("--to", video.range_end);
+    if (video.speed) text += " --speed play";
     if (video.target_duration)
         text += " --length " + raft::sim::PrintDuration(*video.target_duration);
     text +=

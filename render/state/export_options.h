@@ -110,6 +110,7 @@ struct VideoOptions {
     std::optional<TimeSpec> range_start{};  // Default: the start of the script.
     std::optional<TimeSpec> range_end{};    // Default: the end of the script.
     // The pace. At most one of the next three is set; with none, the speed is automatic.
+    // A `speed` that is not fixed records Play as the window shows it.
     std::optional<raft::explain::Speed> speed{};
     // Automatic speed, scaled to this playing time.
     std::optional<raft::sim::Micros> target_duration{};

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/course/lessons/narration.h"
+#include "raft/explain/captions/playback.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/commands/figure_commands.h"
@@ -121,11 +122,8 @@ struct ResolveDamagedFile {
     bool operator==(const ResolveDamagedFile&) const = default;
 };
 
-// Selects automatic speed; `SetSpeed` selects a fixed one.
-struct SetAutoSpeed {};
-
 struct SetSpeed {
-    double speed = 1;  // Virtual seconds per real second, 0.001 to 10.
+    raft::explain::Speed speed{};
 
     bool operator==(const SetSpeed&) const = default;
 };
@@ -211,9 +209,9 @@ struct Quit {};
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
-                 GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed, OpenScenario,
-                 Restart, OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest,
-                 GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 GoToTime, GoToEvent, ResolveDamagedFile, SetSpeed, OpenScenario, Restart,
+                 OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest, GoToSlide,
+                 GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 

@@ -62,6 +62,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.shows_majorities = !view.IsQuestionOpen() && page.kind != RunKind::kExercise &&
                              view.cluster.Knows(Knowledge::kInternals);
     style.shows_areas = !HasGroup(view.app_state.annotations);
+    style.shows_brief_marks = !view.InPlay();
     style.shows_all_checks = !view.HidesDetails();
     // A round has many messages, and its caption is about all of them.
     style.shows_focused_message = view.app_state.step == nullptr || view.ShowsPageText() ||
@@ -140,7 +141,7 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.lists_finished_requests = true;
     style.shows_all_checks = true;
     // A page stops the messages wherever they are, and they should not jump when it does.
-    style.spreads_messages = true;
+    style.spreads_messages = !view.InPlay();
     style.log_background = theme.stage_fill;
     style.titled_log_area = {};
     style.stretches_entries = true;
@@ -197,7 +198,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
     style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
     style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.
-    style.spreads_messages = true;
+    style.spreads_messages = !view.InPlay();
     style.counts_omitted_labels = false;
     style.logs_show_state_machines =
         panel.has_logs && style.Shows(ScreenPart::kValues) && !style.Shows(ScreenPart::kSessions);

@@ -28,7 +28,8 @@ struct PictureStyle {
     // The picture highlights what differs from this state of the cluster. May be null.
     const raft::sim::Cluster* earlier_cluster = nullptr;
     TallyPlace tally_place = TallyPlace::kServers;
-    bool counts_copies = true;  // Otherwise there are tallies only for votes.
+    bool counts_copies = true;      // Otherwise there are tallies only for votes.
+    bool shows_brief_marks = true;  // Those that last about one flight, and so flicker in Play.
     bool shows_selection = true;
     bool shows_disk_writes = true;  // An entry is pale until it is durable.
     bool shows_key = true;          // To the colors of the terms and of the clients' operations.
@@ -49,7 +50,7 @@ struct PictureStyle {
     // ---- Links and messages ----
     bool shows_link_notes = true;  // Latency, loss and bandwidth.
     bool shows_lost_messages = true;
-    bool spreads_messages = false;      // Also keeps apart those of different requesters.
+    bool spreads_messages = false;      // Moves them off each other and off the servers.
     bool names_messages = false;        // One of each kind.
     bool shows_focused_message = true;  // The fields of the message of the event in focus.
     bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.

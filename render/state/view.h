@@ -69,6 +69,8 @@ struct View : UiContext {
     [[nodiscard]] bool HidesDetails() const {
         return app_state.playing && (!ui.slide || ui.slide->is_interactive);
     }
+    // Returns whether Play is running, as opposed to a step, the way to a page or a paced video.
+    [[nodiscard]] bool InPlay() const { return app_state.latest_milestone != nullptr; }
     // Returns whether the text of a page takes the place of the step's caption.
     [[nodiscard]] bool ShowsPageText() const {
         const Narration& narration = app_state.narration;

@@ -117,6 +117,10 @@ void DrawThing(Pen& pen, Icon icon) {
             pen.Circle({0.55F, 0.55F}, 0.3F);
             pen.Line({-0.35F, 0.3F}, {0.5F, -0.9F});
             return pen.Line({0.35F, 0.3F}, {-0.5F, -0.9F});
+        case Icon::kCamera:
+            pen.Box({-0.95F, -0.5F}, {0.95F, 0.75F});
+            pen.Fill({-0.35F, -0.85F}, {0.35F, -0.5F});
+            return pen.Circle({0, 0.12F}, 0.34F);
         case Icon::kWarning:
             pen.Path({{0, -0.85F}, {0.95F, 0.8F}, {-0.95F, 0.8F}, {0, -0.85F}});
             pen.Line({0, -0.25F}, {0, 0.25F});

@@ -27,6 +27,7 @@ enum class Icon : std::uint8_t {
     kLog,
     kPerson,
     kScissors,
+    kCamera,
     kWarning,
     kUpArrow,
     kStar,

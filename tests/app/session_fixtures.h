@@ -61,7 +61,7 @@ inline session::Workspace SessionWithHistory() {
     session::LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
     script.path_or_id = session::kDefaultScenario;
     session::Workspace workspace(std::move(script));
-    workspace.run().document().SetSpeed(1000);
+    workspace.run().document().SetSpeed(raft::explain::kRealTime);
     PlayFor(workspace, 300 * raft::sim::kMillisecond);
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "imgui_internal.h"
+#include "raft/sim/commands/history_commands.h"
 #include "render/panels/panels.h"
 #include "render/screen/screen.h"
 #include "render/state/view_kinds.h"
@@ -167,7 +168,7 @@ TEST_CASE("caption: a long error is shown in full on a phone, and also without t
     }
 }
 
-TEST_CASE("speed control: offers automatic and fixed speeds, and closes after a choice") {
+TEST_CASE("speed control: offers multiples of the pace and real time, and closes after a choice") {
     HeadlessScreen screen;
     Frames(screen, 2);
     const auto choose = [&](const char* id) {
@@ -175,8 +176,25 @@ TEST_CASE("speed control: offers automatic and fixed speeds, and closes after a 
         Frames(screen, 2);
         return ClickItem(screen, WindowRect("###speed-menu"), {id});
     };
-    CHECK(choose("###speed-auto") == std::vector<Intent>{SetAutoSpeed{}});
-    CHECK(choose("###speed-1000") == std::vector<Intent>{SetSpeed{1}});
+    CHECK(choose("###speed-½×") == std::vector<Intent>{SetSpeed{{0.5}}});
+    CHECK(choose("###speed-Real time") == std::vector<Intent>{SetSpeed{raft::explain::kRealTime}});
+}
+
+TEST_CASE("present mode: has the speed, Undo and a screenshot button") {
+    HeadlessScreen screen;
+    screen.ui.in_present_mode = true;
+    screen.app_state.undo_text = raft::LocalizedText("S1 crashed.");
+    Frames(screen, 2);
+    const Rect bar = screen.ui.layout.top_bar;
+    CHECK(ClickItem(screen, bar, {"###undo"}) ==
+          std::vector<Intent>{raft::sim::Command(raft::sim::Undo{})});
+    CHECK(screen.ShowsText("Speed: 1×"));
+    ClickItem(screen, bar, {"###speed"});
+    Frames(screen, 2);
+    CHECK(ClickItem(screen, WindowRect("###speed-menu"), {"###speed-2×"}) ==
+          std::vector<Intent>{SetSpeed{{2}}});
+    ClickItem(screen, bar, {"###screenshot"});
+    CHECK(screen.ui.captures_frame);
 }
 
 TEST_CASE("a bare view scales like present mode, its keys work, and Escape leaves it") {

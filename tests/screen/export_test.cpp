@@ -325,14 +325,22 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
     ui.theme = render::ThemeKind::kDark;
     for (const char* const choice : {"Clip", "Captions"}) Click(choice);
     ClickMoment("Bookmark:cutoff");
-    // The label of the range also ends with a length.
+    // Other labels also end with "5 s".
     const render::Vec2 label = FindFrameText("Length").value();
     driver.Click(label + render::Vec2{8, 26});
     Settle();
-    CHECK(FindFrameText("playedin5s"));
     CHECK(SaveAndReproduce("raftarium-split-1.gif").starts_with("GIF89a"));
     CHECK_FALSE(Has(command, "--from 0"));
+    CHECK(Has(command, "--length 5s"));
     CHECK(Has(command, "--panel caption=off --theme dark"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: a clip can be a recording of Play") {
+    for (const char* const choice : {"Clip", "AsinPlay"}) Click(choice);
+    ClickMoment("Bookmark:cutoff");
+    CHECK(SaveAndReproduce("raftarium-split-1.gif").starts_with("GIF89a"));
+    CHECK(Has(command, "--speed play"));
+    CHECK_FALSE(Has(command, "--length"));
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel writes nothing") {

@@ -357,6 +357,16 @@ TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and e
     CHECK(reader.Heard().empty());
 }
 
+TEST_CASE("HTML: during Play, a screen reader hears only the milestones") {
+    Reader reader = Sandbox("seed 10\ncluster 5\n");
+    reader.Press("Play");
+    reader.Heard();
+    for (int i = 0; i < 100; ++i) reader.driver.DrawFrame(raft::sim::kSecond / 10);
+    CHECK(reader.Heard() ==
+          "S3 timed out and started an election for term 1.\n"
+          "S3 was elected leader of term 1 by S1, S2 and S3.\n");
+}
+
 TEST_CASE("HTML: the sandbox has the options and the membership changes") {
     Reader reader = Sandbox("cluster 3\n");
     reader.Press("Options…");

@@ -225,7 +225,10 @@ TEST_CASE("large text: a phone keeps the cluster and the speed at any size") {
         reader.Look();
         reader.SavePicture("phone");
         CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
-        CHECK(FindFrameText("Auto").has_value());
+        CHECK(ClippedWords(ReadFrameText()).empty());
+        reader.workspace.OpenSandbox();
+        reader.Look();
+        CHECK(FindFrameText("1×").has_value());
         CHECK(ClippedWords(ReadFrameText()).empty());
     }
 }

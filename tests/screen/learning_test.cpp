@@ -430,7 +430,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
 TEST_CASE("learning: on a phone, the start page's tour ends with the write in all five logs") {
     Student student("lesson-01-leader-election", {390, 844});
     student.ui.Open(views::Page::kStart);
-    student.Wait(150);
+    student.Wait(170);
     REQUIRE(Student::Sees("The write has survived the crash."));
     CHECK(Student::Count("x=1") == 5 + 1);  // The caption names it too.
     CHECK_FALSE(Student::Sees("acknowledged"));

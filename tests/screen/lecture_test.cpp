@@ -457,7 +457,7 @@ TEST_CASE("lecture: a side run has visible controls to step, to go back and to p
     };
     const auto first_stop = click("StepPlay");
     CHECK(click("StepPlay") > first_stop);
-    CHECK(click("BackHidecaption") == first_stop);
+    CHECK(click("BackSpeed:1×Hidecaption") == first_stop);
     click("PlayBack");
     CHECK(talk.workspace.run().playing());
 }

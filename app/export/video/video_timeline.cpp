@@ -3,6 +3,7 @@
 #include "app/export/video/video_timeline.h"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <utility>
 #include <vector>
@@ -24,6 +25,8 @@ using PageState = raft::course::Narration::State;
 constexpr Micros kVideoFramesMax = 20'000;
 // For how long the last image stays, so that its caption can be read before the video loops.
 constexpr Micros kFinalHold = 2 * kSecond;
+// A caption that lasts less than this is only a flash.
+constexpr Micros kCaptionMin = kSecond;
 
 // Returns the simulated time that the rest of the script takes, not counting seeks.
 Micros TimeLeftInScript(const session::Run& run) {
@@ -181,32 +184,34 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                               {"text", late_caption->second}})};
     }
     session::Document& document = workspace_->saved_run().document();
-    const bool plays_rounds = !video.speed && document.uses_auto_pacing();
+    const bool plays_rounds =
+        !video.speed && document.cluster().Knows(raft::sim::Knowledge::kAllMessages);
+    records_play_ = video.speed && !video.speed->is_fixed;
+    end_time_ = end.time;
     // Opening the script has already executed the actions of time 0.
     if (const raft::sim::History& history = document.history();
-        plays_rounds && !video.range_start && captions_.empty() && !document.script_problem())
+        (plays_rounds || records_play_) && !video.range_start && captions_.empty() &&
+        !document.script_problem())
         document.StopAt({history.branch(), history.StartOf(history.branch())});
-    document.PlayThrough();
+    if (!document.script_problem()) document.MarkNoticeOutdated();
+    records_play_ ? document.Play() : document.PlayThrough();
     example_.is_numbered =
         raft::course::HasSeveralExamples(workspace_->saved_run().script().script);
-    Clip& clip = clip_.emplace(Clip());
+    Clip& clip = clip_.emplace(Clip{.frames_per_period = fps_});
     if (plays_rounds) {
         clip.period = std::max<Micros>(clip.player.emplace(document, end).duration(), 1);
         if (!captions_.empty()) clip.player->stops().clear();
         clip.frame_count = clip.frames_per_period = FramesIn(clip.period);
         pauses_for_captions_ = !video.target_duration;
-    } else {
-        // An imported trace has no automatic speed.
-        const raft::explain::Speed speed =
-            video.target_duration
-                ? raft::explain::SpeedFrom(static_cast<double>(simulated_duration) /
-                                           static_cast<double>(*video.target_duration))
-                : video.speed.value_or(document.default_speed());
+    } else if (!records_play_) {
+        // An imported trace without messages has a constant pace.
+        const raft::explain::Speed speed = video.speed.value_or(
+            raft::explain::FixedSpeed(raft::explain::PaceOf(document.cluster(), std::nullopt)));
         document.SetSpeed(speed);
-        const Micros playing_time = (simulated_duration * kMillisecond + speed - 1) / speed;
-        clip = {.period = video.target_duration ? playing_time : kSecond,
-                .frames_per_period = fps_,
-                .frame_count = FramesIn(playing_time)};
+        const Micros playing_time =
+            std::llround(static_cast<double>(simulated_duration) / speed.factor);
+        clip.frame_count = FramesIn(playing_time);
+        if (video.target_duration) clip.period = playing_time;
     }
     Micros hold_frames = video.speed ? 0 : FramesIn(kFinalHold);
     if (video.target_duration) {
@@ -216,11 +221,37 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
         clip.frame_count = clip.frames_per_period = std::max<Micros>(frames, 1);
     }
     hold_frames_ = static_cast<std::size_t>(hold_frames);
+    if (clip.frame_count < kVideoFramesMax && !pauses_for_captions_) Rehearse();
     if (clip.frame_count < kVideoFramesMax) return Done{};
-    return Error{raft::FormatText(_("this video would have {frames} frames, but the limit is "
-                                    "{most}; use --from and --to, or a shorter --length"),
-                                  {{"frames", static_cast<std::size_t>(clip.frame_count) + 1},
-                                   {"most", static_cast<std::size_t>(kVideoFramesMax)}})};
+    return Error{raft::FormatText(_("this video would have more than {most} frames; choose a "
+                                    "shorter range, or a shorter length"),
+                                  {{"most", static_cast<std::size_t>(kVideoFramesMax)}})};
+}
+
+void VideoTimeline::Rehearse() {
+    session::Workspace workspace(workspace_->run().script());
+    workspace.run().document() = workspace_->run().document();
+    VideoTimeline rehearsal = *this;
+    rehearsal.workspace_ = &workspace;
+    views::UiState ui;
+    if (records_play_) {
+        rehearsal.clip_->frame_count = kVideoFramesMax;
+        while (rehearsal.Next(ui) > 0) continue;
+        clip_->frame_count = rehearsal.clip_->next_frame - 1;
+        return;
+    }
+    if (!captions_.empty()) return;  // The author has timed these.
+    ui.slide.emplace();
+    std::optional<std::string> caption;
+    std::size_t caption_frames = 0;
+    // The last caption is kept, because the last image stays on screen.
+    for (std::size_t image = 0; const std::size_t frames = rehearsal.Next(ui); ++image) {
+        if (std::exchange(caption, ui.slide->caption) != ui.slide->caption) {
+            omits_caption_.resize(image, std::cmp_less(caption_frames, FramesIn(kCaptionMin)));
+            caption_frames = 0;
+        }
+        caption_frames += frames;
+    }
 }
 
 Micros VideoTimeline::FitStops(Micros frames_max) {
@@ -247,11 +278,12 @@ Micros VideoTimeline::FramesIn(Micros playing_time) const {
 std::size_t VideoTimeline::Next(views::UiState& ui) {
     if (finished_) return 0;
     const std::size_t frames = narrated_ ? NextOfPages(ui) : NextOfClip(ui);
-    // The notice holds the script's latest text, which may no longer be true. An error stays.
+    // The notice holds the script's latest text, which may no longer be true. An error stays, and
+    // Play itself waits for a text to be read.
     session::Document& document = workspace_->run().document();
-    if (!document.script_problem()) document.MarkNoticeOutdated();
+    if (!document.script_problem() && !records_play_) document.MarkNoticeOutdated();
     if (!narrated_) UpdateExample();
-    if (!ui.slide) return frames;
+    if (!ui.slide || (records_play_ && captions_.empty())) return frames;
     if (narrated_) {
         const bool is_moving = workspace_->run().narration().state == PageState::kAnimating;
         ui.slide->caption = is_moving ? std::optional<std::string>("") : std::nullopt;
@@ -300,6 +332,8 @@ bool VideoTimeline::UpdateCaption(views::UiState& ui) {
         last_stop_.reset();
         caption = pauses_for_captions_ && !finished_ ? "" : shell::CaptionOf(workspace_->run(), ui);
     }
+    const std::size_t image = image_count_++;
+    if (image < omits_caption_.size() && omits_caption_[image]) caption = "";
     return caption != previous_caption;
 }
 
@@ -307,6 +341,10 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
     Clip& clip = *clip_;
     session::Document& document = workspace_->saved_run().document();
     const Micros frame = clip.next_frame;
+    // Differences of absolute times keep rounding errors from accumulating.
+    const Micros real_time =
+        frame > 0 ? clip.PlayingTimeAt(frame) - clip.PlayingTimeAt(frame - 1) : 0;
+    bool has_ended = frame == clip.frame_count;
     if (clip.player) {
         if (!workspace_->saved_run().playing() && !document.script_problem())
             document.PlayThrough();
@@ -317,17 +355,29 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
             const Micros reading_time = TimeToRead(last_stop_->told.step.text.english());
             return static_cast<std::size_t>(FramesIn(reading_time));
         }
-    } else if (frame > 0) {
-        // Differences of absolute times keep rounding errors from accumulating.
-        workspace_->Advance(clip.PlayingTimeAt(frame) - clip.PlayingTimeAt(frame - 1));
+    } else if (records_play_) {
+        has_ended |= ContinuePlay(real_time);
+    } else {
+        workspace_->Advance(real_time);
     }
     clip.next_frame += 1;
     // Playback stops if the script fails or the history is full.
-    finished_ = frame == clip.frame_count || !workspace_->saved_run().playing();
+    finished_ = has_ended || !workspace_->saved_run().playing();
     if (!finished_) return 1;
     // The last image stays on screen, so it must not show a commit in the middle of its animation.
     ui.reduced_motion = true;
     return 1 + hold_frames_;
+}
+
+bool VideoTimeline::ContinuePlay(Micros real_time) {
+    session::Document& document = workspace_->run().document();
+    workspace_->Advance(real_time);
+    workspace_->FinishWork();
+    const raft::sim::History& history = document.history();
+    // Nobody could press Play after a `pause-here`.
+    if (!document.script_problem() && !history.is_budget_exhausted()) document.Play();
+    return end_time_ ? history.now() >= *end_time_
+                     : document.runner().finished(history) && !document.WaitsForReader();
 }
 
 std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {

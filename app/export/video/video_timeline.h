@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/export/video/event_player.h"
 #include "app/export/video/video_encoder.h"
@@ -27,7 +28,8 @@ using views::VideoOptions;
 // The captions are the script's texts if the video is narrated, and otherwise the user's actions
 // and the summary's steps. A text or a step describes one state, so it is shown only with that
 // state, and the clock stops while it is read. If the options fix the pace, the caption describes
-// the current state in between.
+// the current state in between, and is left out where it would be too short to read. A recording of
+// Play has the window's caption.
 class VideoTimeline {
   public:
     // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
@@ -52,7 +54,7 @@ class VideoTimeline {
         raft::sim::Micros frames_per_period = 1;
         raft::sim::Micros frame_count = 0;
         raft::sim::Micros next_frame = 0;     // The frame that comes next.
-        std::optional<EventPlayer> player{};  // Nullopt at a fixed speed.
+        std::optional<EventPlayer> player{};  // Nullopt if the options give a speed.
 
         [[nodiscard]] raft::sim::Micros PlayingTimeAt(raft::sim::Micros frame) const {
             return frame * period / frames_per_period;
@@ -64,10 +66,15 @@ class VideoTimeline {
 
     [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
     [[nodiscard]] Result<Done> PlanClip(const VideoOptions& video);
+    // Plays the planned clip on a copy. That shows how long a recording of Play is, and which
+    // captions of another clip are too short.
+    void Rehearse();
     // Shortens or removes the player's stops until they take at most `frames_max` frames. Returns
     // how many they take.
     raft::sim::Micros FitStops(raft::sim::Micros frames_max);
     [[nodiscard]] std::size_t NextOfClip(views::UiState& ui);
+    // Plays for `real_time` as the window does. Returns whether the recording has reached its end.
+    [[nodiscard]] bool ContinuePlay(raft::sim::Micros real_time);
     // Marks a new cluster or a jump back in time in the clip, for long enough to be seen.
     void UpdateExample();
     // Whether the text of `last_stop_` belongs to the clip's current image.
@@ -89,8 +96,12 @@ class VideoTimeline {
     std::size_t hold_frames_ = 0;       // Extra frames for the last image of a video without pages.
     bool finished_ = false;             // The last image has been returned.
     bool pauses_for_captions_ = false;  // The clip stops at each new caption.
-    raft::course::Example example_{};   // Of the clip's previous image.
-    raft::sim::Micros mark_frames_left_ = 0;  // For how long its change stays marked.
+    bool records_play_ = false;
+    std::optional<raft::sim::Micros> end_time_{};  // Of the clip; nullopt at the script's end.
+    std::size_t image_count_ = 0;                  // Before the current one.
+    std::vector<bool> omits_caption_{};            // By image; may end early.
+    raft::course::Example example_{};              // Of the clip's previous image.
+    raft::sim::Micros mark_frames_left_ = 0;       // For how long its change stays marked.
     std::optional<EventPlayer::Stop> last_stop_{};
 
     bool narrated_ = false;

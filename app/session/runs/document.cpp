@@ -7,7 +7,6 @@
 
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
-#include "raft/course/lessons/lesson_runner.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/message_commands.h"
@@ -71,67 +70,11 @@ void Document::ClearEventsAndUndo() {
 
 // ---- Playback ----
 
-void Document::Advance(Micros elapsed) {
-    // Limit the events per frame; a busy cluster then plays more slowly.
-    constexpr EventId kEventsMax = 10'000;
-    if (stops_at_pauses_ && cluster().is_draw_only() && runner_.finished(history_))
-        playback_.Pause();
-    if (playback_.playing() && !notice_.is_outdated) {
-        notice_.shown_duration += elapsed;
-        notice_.is_outdated = notice_.shown_duration > raft::explain::ReadingTime(notice_.text);
-    }
-    if (!playback_.playing() || !is_paced()) pacer_.OnPaused();
-    if (!playback_.playing() || is_paced()) fixed_speed_caption_.reset();
-    if (stops_at_pauses_)
-        playback_.SetSpeed(has_lesson_pace_ && auto_speed_ ? LessonSpeed() : speed());
-    if (is_paced()) return AdvancePaced(elapsed);
-    // Before time passes, because the user's action is the latest round only until then.
-    if (playback_.playing() && stops_at_pauses_) UpdateFixedSpeedCaption(elapsed);
-    Micros time_left = playback_.Take(elapsed);
-    // Video frames are not drawn in real time, so they need no limit.
-    if (!stops_at_pauses_ && time_left > 0) return static_cast<void>(Run(time_left));
-    const std::uint64_t work_limit = history_.total_work() + kEventsMax;
-    while (time_left > 0 && playback_.playing() && history_.total_work() < work_limit &&
-           !runner_.is_seeking(history_)) {
-        const Micros slice = std::min(time_left, raft::sim::kMillisecond);
-        Run(slice);
-        time_left -= slice;
-    }
-}
-
-void Document::AdvancePaced(Micros elapsed) {
-    // Limits the work per frame; a busy cluster then plays more slowly.
-    constexpr int kStridesMax = 2000;
-    if (!playback_.playing() || elapsed == 0) return;
-    pacer_.BeginFrame(elapsed);
-    const raft::explain::Pacer::Source source{history_, Finder(), RoundDescriber(),
-                                              animates_steps_};
-    const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
-    for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
-        if (history_.total_work() > work_limit) return;
-        const auto stride =
-            pacer_.Next(source, {runner_.NextMoveDue(history_), runner_.NextCommand(history_)});
-        if (!stride) return;
-        if (stride->run_until > history_.now()) Run(stride->run_until - history_.now());
-        if (!stride->should_step || !playback_.playing()) continue;
-        auto stop = raft::sim::ScriptRunner::Stop::kReachedLimit;
-        runner_.StepOne(history_, &stop);
-        ReportHistoryFailure();
-        OnStop(stop);
-        Sync();
-    }
-}
-
-raft::explain::Speed Document::LessonSpeed() const {
-    const raft::sim::Network& network = cluster().network();
-    const bool has_news = std::ranges::any_of(network.Matching({}), [&](auto slot) {
-        return network.at(slot).arrival_time() &&
-               !raft::explain::IsRoutine(network.at(slot).message);
-    });
-    // In simulated microseconds per real millisecond, on the default network.
-    const raft::explain::Speed speed = raft::course::LessonRunner::kAnimationMicrosPerRealMs;
-    const raft::explain::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
-    return factor * speed;
+void Document::Pause() {
+    // The caption is to tell the latest step, and not a text or a violation of an earlier one.
+    if (playback_.playing() && notice_.shown_duration > 0 && !WaitsForReader())
+        MarkNoticeOutdated();
+    playback_.Pause();
 }
 
 void Document::PlayThrough() {
@@ -139,25 +82,63 @@ void Document::PlayThrough() {
     playback_.Play();
 }
 
-raft::explain::Speed Document::default_speed() const {
-    using enum raft::sim::Knowledge;
-    if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages))
-        return raft::explain::SpeedFrom(2);
-    return raft::explain::kSpeedDefault;
+void Document::Advance(Micros elapsed) {
+    // The pace changes within a frame, so it is sampled at this interval of real time.
+    constexpr Micros kTick = raft::sim::kMillisecond;
+    // Limit the events per frame; a busy cluster then plays more slowly.
+    constexpr EventId kEventsMax = 10'000;
+    if (stops_at_pauses_ && cluster().is_draw_only() && runner_.finished(history_))
+        playback_.Pause();
+    if (!playback_.playing()) {
+        milestone_line_ = {};
+        return;
+    }
+    if (!notice_.is_outdated) {
+        notice_.shown_duration += elapsed;
+        notice_.is_outdated = notice_.shown_duration > raft::explain::ReadingTime(notice_.text);
+    }
+    const auto take = [&](Micros real_time) {
+        return playback_.Take(real_time,
+                              raft::explain::PaceOf(cluster(), runner_.NextMoveDue(history_)));
+    };
+    // Video frames are not drawn in real time, so they need no limit.
+    if (!stops_at_pauses_) {
+        if (const Micros duration = take(elapsed); duration > 0) Run(duration);
+        return;
+    }
+    const std::uint64_t work_limit = history_.total_work() + kEventsMax;
+    for (Micros left = elapsed; left > 0; left -= kTick) {
+        if (!PlayMoves(take(std::min(left, kTick)), work_limit)) break;
+    }
+    feed_.milestones().Update(history_, recent_events());
+    milestone_line_.Update(feed_.milestones().past(), feed_.hidden_commands(), elapsed);
 }
 
-raft::explain::Speed Document::speed() const {
-    return auto_speed_ ? default_speed() : playback_.speed();
+bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {
+    while (playback_.playing() && history_.total_work() < work_limit &&
+           !runner_.is_seeking(history_) && !WaitsForReader()) {
+        const std::optional<Micros> due = runner_.NextMoveDue(history_);
+        if (!due || *due - history_.now() > duration) return Run(duration);
+        duration -= std::max<Micros>(*due - history_.now(), 0);
+        auto stop = raft::sim::ScriptRunner::Stop::kReachedLimit;
+        const bool has_moved = runner_.StepOne(history_, &stop);
+        ReportHistoryFailure();
+        OnStop(stop);
+        Sync();
+        if (!has_moved) break;
+    }
+    return false;
 }
 
-void Document::SetSpeed(raft::explain::Speed speed) {
-    auto_speed_ = false;
-    playback_.SetSpeed(speed);
-}
-
-void Document::CopySpeedFrom(const Document& other) {
-    playback_.SetSpeed(other.playback_.speed());
-    auto_speed_ = other.auto_speed_;
+bool Document::WaitsForReader() {
+    if (playback_.speed().is_fixed || notice_.is_outdated ||
+        raft::explain::ScriptTextOfStep(cluster(), Finder()).empty())
+        return false;
+    // A line that leaves the text true, such as `pause-here`, need not wait.
+    const Command* const next = runner_.NextCommand(history_);
+    return next == nullptr || BeginsRound(cluster(), *next) || IsAction(*next) ||
+           KindOf(*next) == raft::sim::CommandKind::kNewCluster ||
+           EffectOf(*next) == raft::sim::CommandEffect::kJump;
 }
 
 // ---- Running the script ----
@@ -304,7 +285,7 @@ bool Document::at_end() const {
 void Document::OnCommand(const Command& command) {
     last_command_ = raft::sim::Print(command);
     notice_ = {};
-    if (IsAction(command)) fixed_speed_caption_.reset();
+    if (IsAction(command)) milestone_line_ = {};  // The response to a click does not wait.
     if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
     const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
     const bool acts = IsAction(command) || (advances_time && history_.at_end());
@@ -349,7 +330,7 @@ void Document::OnNewCluster(const Command& command) {
 }
 
 void Document::OnReturnFrom(const Document& side_run) {
-    CopySpeedFrom(side_run);
+    SetSpeed(side_run.playback_.speed());
     // The views have cached the side run's history, whereas the event list and the undo stack are
     // still those of this one.
     const std::uint64_t old_restart_count = history_.restart_count();

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -54,30 +55,18 @@ class Document {
     // Plays for `elapsed` microseconds of wall-clock time, unless paused. REQUIRES: elapsed >= 0.
     void Advance(raft::sim::Micros elapsed);
     void Play() { playback_.Play(); }
-    void Pause() { playback_.Pause(); }
-    // Plays without stopping at the script's pauses; for video recording.
+    void Pause();
+    // Plays without stopping at the script's pauses and texts, for a video that has its own pace.
     void PlayThrough();
-    // Sets a fixed speed.
-    void SetSpeed(raft::explain::Speed speed);
-    // Selects automatic speed, which is the default.
-    void SetAutoSpeed() { auto_speed_ = true; }
-    [[nodiscard]] bool auto_speed() const { return auto_speed_; }
-    // Whether automatic speed is in effect. An imported trace plays at `default_speed()` instead,
-    // unless it has messages to go by.
-    [[nodiscard]] bool uses_auto_pacing() const {
-        return auto_speed_ && cluster().Knows(raft::sim::Knowledge::kAllMessages);
-    }
-    // Makes automatic speed as quick as a lesson's pages, which do not linger on single events.
-    void SetLessonPace(bool is_on) { has_lesson_pace_ = is_on; }
-    // Whether playback waits for the caption of each round to be read.
-    [[nodiscard]] bool is_paced() const { return uses_auto_pacing() && !has_lesson_pace_; }
-    void CopySpeedFrom(const Document& other);
-    // The fixed speed last set, or `default_speed()` with automatic speed.
-    [[nodiscard]] raft::explain::Speed speed() const;
-    // The default speed. It is higher for an imported trace that has neither logs nor messages.
-    [[nodiscard]] raft::explain::Speed default_speed() const;
+    void SetSpeed(raft::explain::Speed speed) { playback_.SetSpeed(speed); }
     [[nodiscard]] const raft::explain::Playback& playback() const { return playback_; }
     [[nodiscard]] bool ignores_script_pauses() const { return !stops_at_pauses_; }
+    // Whether playback has reached a text of the script that is still being read.
+    [[nodiscard]] bool WaitsForReader();
+    // The second line of the caption, as of the last `Advance`. Meaningful only while playing.
+    [[nodiscard]] const raft::LocalizedText& latest_milestone() const {
+        return milestone_line_.text();
+    }
 
     // ---- Running the script. Each `...Slice` does bounded work and returns true when finished.
 
@@ -109,7 +98,6 @@ class Document {
     struct ToldStep {
         const raft::explain::StepCaption* caption = nullptr;  // Null if there is none.
         raft::sim::StepSize size = raft::sim::StepSize::kRound;
-        bool is_past = false;  // The cluster is on its way to a later stop.
     };
 
     // Only a window animates steps. Elsewhere, `StepForward` returns at the stop.
@@ -125,7 +113,8 @@ class Document {
     // Pauses and seeks to `PreviousStop(size)`.
     void StepBack(raft::sim::StepSize size);
     // Whether Step or Back has led to the cursor.
-    [[nodiscard]] bool has_stepped_here() const { return last_stop_.place == CurrentPlace(); }
+    [[nodiscard]] bool has_stepped_here() const { return last_stop_ == CurrentPlace(); }
+    // While a step is animated, this is still the previous one, and during playback there is none.
     // Cheap unless the cursor has moved. The caption stays valid until the run changes.
     [[nodiscard]] ToldStep StepToTell();
     // The main event of that step, or null. The pointer is valid as that of `FocusedEvent` is.
@@ -239,34 +228,23 @@ class Document {
         raft::sim::Position to{};
         std::uint64_t history_change_count = 0;
     };
-    // At a fixed speed the clock does not wait for the reader, so the caption leaves out rounds.
-    struct FixedSpeedCaption {
-        std::optional<raft::explain::StepCaption> step{};
-        raft::sim::Micros reading_time_left = 0;
-        raft::sim::EventId last_event = 0;  // Up to here, everything was told or left out.
-        std::uint64_t jump_count = 0;       // As in `Place`.
-    };
 
     [[nodiscard]] Place CurrentPlace() const;
     [[nodiscard]] raft::sim::StepSize CurrentStepSize() const;
     // Makes the pending step's moves up to the time `limit`, if any. Returns whether it has ended.
     bool MakeMoves(std::optional<raft::sim::Micros> limit, const TaskMove& task_move);
     void EndStep();
+    // Call when Step or Back has stopped at the cursor, where a step of `size` is to be told.
+    void NoteStop(raft::sim::StepSize size);
     [[nodiscard]] bool CanReverseLastStep(raft::sim::StepSize size) const;
     void ForgetSteps();
-    void UpdateFixedSpeedCaption(raft::sim::Micros elapsed);
-    [[nodiscard]] std::optional<raft::explain::StepCaption> StepToTellAfter(
-        raft::sim::EventId event);
-    [[nodiscard]] raft::explain::DescribeRound RoundDescriber() {
-        return [this] { return feed_.DescribeStep(history_, raft::sim::StepSize::kRound); };
-    }
 
     [[nodiscard]] raft::explain::FindEvent Finder() {
         return [this](raft::sim::EventId id) { return Find(id); };
     }
-    void AdvancePaced(raft::sim::Micros elapsed);
-    // The speed for `SetLessonPace`, which is lower while there is a message to follow.
-    [[nodiscard]] raft::explain::Speed LessonSpeed() const;
+    // Lets `duration` of simulated time pass, one move at a time. Returns false if the frame must
+    // end earlier: at a pause, a seek, a text to read, or when `total_work` reaches `work_limit`.
+    bool PlayMoves(raft::sim::Micros duration, std::uint64_t work_limit);
     // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
     void ReportHistoryFailure();
     // Runs the cluster and the script for `duration` of simulated time, or up to a pause. Returns
@@ -289,17 +267,17 @@ class Document {
     raft::sim::Event focus_event_{};  // A copy, because other lookups evict what `Find` returns.
 
     raft::explain::Playback playback_{};
-    bool auto_speed_ = true;
-    bool has_lesson_pace_ = false;
-    raft::explain::Pacer pacer_{};
-    std::optional<FixedSpeedCaption> fixed_speed_caption_{};  // Set only while playing.
+    raft::explain::MilestoneLine milestone_line_{};
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
     bool animates_steps_ = false;
     std::optional<Step> pending_step_{};
     std::optional<raft::sim::StepAnimation> step_animation_{};  // Of `pending_step_`.
     std::vector<Step> forward_steps_{};  // The latest consecutive ones, oldest first.
-    StepPlace last_stop_{};              // Of the last Step or Back.
+    std::optional<Place> last_stop_{};   // Of the last Step or Back.
+    // For each number of actions, where the last step has stopped if it was a small one. Undo
+    // thus returns to the caption that was shown before the action.
+    std::map<std::uint64_t, raft::sim::Position> small_step_stops_{};
     std::optional<raft::explain::StepCaption> paused_caption_{};
     StepPlace paused_caption_place_{};
     // The latest result of `ClusterBeforeStep` or `ClusterAt`, and the event or the place before

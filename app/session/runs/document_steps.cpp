@@ -1,6 +1,5 @@
 // Step and Back in a `Document`, and the choice of the step that its caption tells.
 
-#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -8,7 +7,6 @@
 
 namespace app::session {
 
-using raft::explain::StepCaption;
 using raft::sim::EventId;
 using raft::sim::Micros;
 using raft::sim::StepSize;
@@ -19,16 +17,26 @@ Document::Place Document::CurrentPlace() const {
 }
 
 StepSize Document::CurrentStepSize() const {
-    return has_stepped_here() ? last_stop_.size : StepSize::kRound;
+    const auto stop = small_step_stops_.find(history_.position().action_count);
+    const bool is_small = stop != small_step_stops_.end() && stop->second == history_.position();
+    return is_small ? StepSize::kInput : StepSize::kRound;
+}
+
+void Document::NoteStop(StepSize size) {
+    last_stop_ = CurrentPlace();
+    const raft::sim::Position position = history_.position();
+    small_step_stops_.erase(position.action_count);
+    if (size == StepSize::kInput) small_step_stops_[position.action_count] = position;
 }
 
 void Document::ForgetSteps() {
     pending_step_.reset();
     forward_steps_.clear();
-    last_stop_ = paused_caption_place_ = {};
-    fixed_speed_caption_.reset();
+    last_stop_.reset();
+    small_step_stops_.clear();
+    paused_caption_place_ = {};
     earlier_cluster_.reset();
-    pacer_ = {};
+    milestone_line_ = {};
 }
 
 // ---- Step ----
@@ -90,7 +98,7 @@ void Document::EndStep() {
     step.to = history_.position();
     step.history_change_count = history_.change_count();
     forward_steps_.push_back(step);
-    last_stop_ = {CurrentPlace(), step.forward.size()};
+    NoteStop(step.forward.size());
     last_command_.clear();
 }
 
@@ -120,7 +128,7 @@ void Document::StepBack(StepSize size) {
         forward_steps_.clear();
     }
     StopAt(*cursor);
-    last_stop_ = {CurrentPlace(), told_size};
+    NoteStop(told_size);
     // The seek has restored any text of this instant, even that of an earlier step.
     if (notice_.tone == raft::explain::Tone::kPlain &&
         raft::explain::ScriptTextOfStep(cluster(), Finder()).empty())
@@ -135,8 +143,6 @@ const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
     if (is_quiescent && (rounds.effect() < raft::sim::RoundTracker::Effect::kChange ||
                          !history_.HasInputSinceStart()))
         return nullptr;
-    // Unless the user steps, the rounds of a load pass too quickly to be seen.
-    if (raft::explain::IsUnderLoad(cluster()) && !has_stepped_here()) return nullptr;
     StepSize size = CurrentStepSize();
     if (is_stepping()) {
         const bool has_begun = pending_step_->forward.HasInput(history_);
@@ -166,96 +172,22 @@ const raft::sim::Cluster* Document::ClusterAt(const raft::sim::HistoryCursor& cu
 // ---- The caption ----
 
 Document::ToldStep Document::StepToTell() {
-    const raft::sim::RoundTracker& rounds = cluster().rounds();
-    if (playback_.playing()) {
-        const bool is_fixed = fixed_speed_caption_ && fixed_speed_caption_->step;
-        const StepCaption* const caption =
-            is_fixed ? &*fixed_speed_caption_->step : pacer_.caption();
-        if (caption == nullptr) return {};
-        return {.caption = caption,
-                .is_past = caption->event <= rounds.start(StepSize::kRound).event};
-    }
+    if (playback_.playing()) return {};
     const StepPlace here{CurrentPlace(), CurrentStepSize()};
     if (!is_stepping() && std::exchange(paused_caption_place_, here) != here) {
         paused_caption_.reset();
         if (history_.HasInputSinceStart() || !history_.position().is_quiescent)
             paused_caption_ = feed_.DescribeStep(history_, here.size);
     }
-    return {paused_caption_ ? &*paused_caption_ : nullptr, paused_caption_place_.size,
-            is_stepping()};
+    return {paused_caption_ ? &*paused_caption_ : nullptr, paused_caption_place_.size};
 }
 
 const raft::sim::Event* Document::EventOfStep() {
     const ToldStep step = StepToTell();
     if (step.caption == nullptr || Find(step.caption->event) == nullptr) return nullptr;
-    // A cluster that was paused while it was idle has nothing to point at.
-    if (step.caption->is_idle && last_stop_ != paused_caption_place_) return nullptr;
     focus_event_ = *Find(
         raft::explain::TopEventOfInput(Finder(), step.caption->event, cluster().last_event()));
     return &focus_event_;
-}
-
-void Document::UpdateFixedSpeedCaption(Micros elapsed) {
-    constexpr Micros kStateReadingTime = 2 * raft::sim::kSecond;
-    const raft::sim::RoundTracker& rounds = cluster().rounds();
-    const EventId round_start = rounds.start(StepSize::kRound).event;
-    const std::uint64_t jump_count = CurrentPlace().jump_count;
-    if (!fixed_speed_caption_ || fixed_speed_caption_->jump_count != jump_count)
-        fixed_speed_caption_ =
-            FixedSpeedCaption{.last_event = round_start, .jump_count = jump_count};
-    FixedSpeedCaption& caption = *fixed_speed_caption_;
-    caption.reading_time_left -= elapsed;
-    // A round is told only when it is complete.
-    const EventId last_event = rounds.has_ended() ? rounds.end().event : round_start;
-    if (caption.reading_time_left > 0 || last_event <= caption.last_event) return;
-    std::optional<StepCaption> step =
-        StepToTellAfter(std::exchange(caption.last_event, last_event));
-    caption.reading_time_left = step           ? raft::explain::ReadingTime(*step)
-                                : caption.step ? kStateReadingTime
-                                               : 0;
-    caption.step = std::move(step);
-}
-
-// How much a viewer who has missed `fact` needs to be told of it; 0 if the picture is enough.
-static int UrgencyOf(const raft::explain::Fact& fact) {
-    using namespace raft::explain::facts;
-    if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
-    if (fact.Is<Overwritten, Stalled>() || fact.is_anomaly()) return 3;
-    if (fact.Is<Campaigned, SteppedDown, CameLate, Appended, Replicated, CommitLearned, Applied,
-                Omitted>() ||
-        fact.is_action() || fact.is_about_noops())
-        return 0;
-    return fact.Is<Elected, CannotWin>() ? 1 : 2;
-}
-
-// An important milestone that was left out comes before the latest round.
-std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
-    const raft::sim::RoundTracker& rounds = cluster().rounds();
-    feed_.milestones().Update(history_, recent_events());
-    const raft::explain::Fact* fact = nullptr;
-    const auto hidden = feed_.hidden_commands();
-    for (const raft::explain::Fact& missed : feed_.milestones().past()) {
-        if (hidden && hidden->Covers(missed)) continue;
-        if (missed.event > event && UrgencyOf(missed) >= (fact != nullptr ? UrgencyOf(*fact) : 1))
-            fact = &missed;
-    }
-    if (fact != nullptr && fact->event <= rounds.start(StepSize::kRound).event) {
-        const raft::sim::Event* const cause = Find(fact->event);
-        if (!raft::explain::IsUnderLoad(cluster()) ||
-            (cause != nullptr && raft::explain::IsNotable(*cause, /*under_load=*/true))) {
-            raft::explain::Fact told = *fact;
-            if (hidden) raft::explain::NameEntriesByIndex(told);
-            const raft::explain::FactText text = raft::explain::DescribeFact(told);
-            return StepCaption{.sentence = text.sentence,
-                               .details = text.explanation,
-                               .event = fact->event,
-                               .is_idle = false};
-        }
-    }
-    if (!rounds.has_ended() || rounds.effect() < raft::sim::RoundTracker::Effect::kChange ||
-        !history_.HasInputSinceStart())
-        return std::nullopt;
-    return raft::explain::RoundToTell(cluster(), Finder(), RoundDescriber());
 }
 
 }  // namespace app::session

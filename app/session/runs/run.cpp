@@ -108,11 +108,6 @@ bool Run::playing() const {
                                             : document_.playback().playing();
 }
 
-raft::explain::Speed Run::speed() const {
-    if (!lesson_.lesson_runner().active()) return document_.speed();
-    return raft::course::LessonRunner::kAnimationMicrosPerRealMs;
-}
-
 // ---- Runs that start from this one ----
 
 std::unique_ptr<Run> Run::MakeSideRun() {

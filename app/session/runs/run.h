@@ -64,9 +64,8 @@ class Run {
     std::size_t GoToPage(std::size_t page);
     // Plays for `elapsed` microseconds of wall-clock time. REQUIRES: elapsed >= 0.
     void Advance(raft::sim::Micros elapsed);
-    // Whether simulated time is running, by playback or between two pages, and at what speed.
+    // Whether simulated time is running, by playback or between two pages.
     [[nodiscard]] bool playing() const;
-    [[nodiscard]] raft::explain::Speed speed() const;
 
     // ---- Runs that start from this one, and leave it unchanged ----
 

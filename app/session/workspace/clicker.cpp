@@ -52,7 +52,7 @@ bool ClickToNextRound(Workspace& workspace, const Link& link, const ClickerStop&
 
     const bool may_pass_limit =
         link.until_time &&
-        std::max(ForecastStep(history.cluster(), raft::sim::StepSize::kRound).end_time,
+        std::max(ForecastStepEnd(history.cluster(), raft::sim::StepSize::kRound),
                  document.runner().NextMoveDue(history).value_or(0)) > *link.until_time;
     workspace.Apply(views::StepForward{});
     if (may_pass_limit) workspace.run().lesson().FinishStep();

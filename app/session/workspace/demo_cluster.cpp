@@ -18,27 +18,10 @@ static bool IsRunningCandidate(const raft::sim::Server& server) {
 // With this seed, each election of the tour has a single candidate.
 DemoCluster::DemoCluster() : workspace_(LoadScriptText("demo", "seed 234\ncluster 5\n").value()) {}
 
-// A round trip is much shorter than an election timeout, so at any one speed a viewer either waits
-// for the timers or misses the votes. Automatic speed would linger on every single vote.
-raft::explain::Speed DemoCluster::CurrentSpeed() const {
-    constexpr raft::explain::Speed kTimeoutSpeed = 90;
-    constexpr raft::explain::Speed kRoundTripSpeed = 8;
-    const raft::sim::Cluster& cluster = workspace_.run().cluster();
-    if (const auto leader = cluster.leader()) {
-        const raft::Node& node = cluster.server(*leader).node();
-        const bool is_replicating =
-            tour_ == Tour::kWritten && node.commit_index() < node.log().last_index();
-        return is_replicating ? kRoundTripSpeed : raft::explain::kSpeedDefault;
-    }
-    const bool is_voting = std::ranges::any_of(cluster.servers(), IsRunningCandidate) &&
-                           !cluster.network().InFlight().empty();
-    return is_voting ? kRoundTripSpeed : kTimeoutSpeed;
-}
-
 void DemoCluster::ContinueTour(bool skips) {
     if (tour_ > Tour::kWritten) return;
     // The times leave each caption long enough to be read.
-    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 260 : 380) * raft::kMillisecond;
+    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 260 : 368) * raft::kMillisecond;
     if (skips) workspace_.run().document().SkipTo(due_at);
     const auto leader = workspace_.run().cluster().leader();
     if (!leader || workspace_.run().history().now() < due_at) return;
@@ -67,7 +50,6 @@ void DemoCluster::Advance(raft::sim::Micros elapsed, bool had_input, bool reduce
     } else {
         document.Play();
     }
-    document.SetSpeed(CurrentSpeed());
     workspace_.Advance(elapsed);
 }
 

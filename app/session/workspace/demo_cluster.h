@@ -37,7 +37,6 @@ class DemoCluster {
 
     // Takes the next step of the tour if it is due or, if `skips`, after skipping to its time.
     void ContinueTour(bool skips);
-    [[nodiscard]] raft::explain::Speed CurrentSpeed() const;
 
     Workspace workspace_;
     Tour tour_ = Tour::kBegun;

@@ -79,7 +79,7 @@ Result<Workspace> StartWorkspace(const StartOptions& options, const views::UiSta
     started.NarrateLaterScripts();
     // A long script may still be loading.
     const JobQueue* const loading = started.pending_jobs();
-    if (options.speed) started.run().document().SetSpeed(raft::explain::SpeedFrom(*options.speed));
+    started.run().document().SetSpeed(options.speed);
     Run& run = started.run();
     if (options.start_time > run.history().now() &&
         (loading == nullptr || loading == &run.jobs())) {

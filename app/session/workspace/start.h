@@ -17,7 +17,7 @@ struct StartOptions {
     std::optional<Link> link{};        // Set if `file` is a link.
     bool new_session = false;          // Resume neither that nor a lesson.
     raft::sim::Micros start_time = 0;  // Simulated time to skip to.
-    std::optional<double> speed{};     // Simulated seconds per second.
+    raft::explain::Speed speed{};
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
 };
 

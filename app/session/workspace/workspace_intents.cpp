@@ -97,6 +97,7 @@ struct Workspace::IntentHandler {
         // The picture does not show what happened to an action that lies ahead, or to a bookmark.
         if (!step.empty() && run.history().position() == position &&
             document.notice().text.empty()) {
+            if (!is_redo) lesson.DiscardUndoneFuture();  // The timeline would still show it.
             document.SetNotice({raft::FormatText(
                 is_redo ? _("Redone: {step}") : _("Undone: {step}"), {{"step", step}})});
         }
@@ -134,15 +135,15 @@ struct Workspace::IntentHandler {
         if (lesson.activity() == Activity::kOnCaption &&
             lesson.narration().state == raft::course::Narration::State::kWaiting)
             lesson.TurnPage({Navigation::kNext});
-        narrating() ? lesson.lesson_runner().SetRunning(true) : document.Play();
+        if (narrating()) return lesson.lesson_runner().SetRunning(true);
+        // The user has had time to read it, and it may not stay true.
+        if (!run.playing()) document.MarkNoticeOutdated();
+        document.Play();
     }
     void operator()(views::Pause /*intent*/) const {
         narrating() ? lesson.lesson_runner().SetRunning(false) : document.Pause();
     }
-    void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
-    void operator()(const views::SetSpeed& set) const {
-        document.SetSpeed(raft::explain::SpeedFrom(set.speed));
-    }
+    void operator()(const views::SetSpeed& set) const { document.SetSpeed(set.speed); }
     void operator()(const views::StepForward& step) const {
         lesson.DiscardUndoneFuture();
         lesson.StepForward(step.size);

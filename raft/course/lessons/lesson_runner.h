@@ -41,9 +41,6 @@ struct TaskAttempt {
 // The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
 class LessonRunner {
   public:
-    // Animation speed while messages are in flight, in simulated microseconds per real millisecond.
-    static constexpr std::int64_t kAnimationMicrosPerRealMs = 20;
-
     // Creates an inactive runner.
     LessonRunner() = default;
     explicit LessonRunner(sim::Script script);

@@ -115,12 +115,12 @@ auto SentenceAbout(const Node& leader) {
 }
 
 LocalizedText StateWithoutMajority(const Cluster& cluster, const Node& leader,
-                                   bool hides_commands) {
+                                   StateWording wording) {
     const Simulation& sim = cluster.simulation();
     const auto say = SentenceAbout(leader);
     const Diagnosis unheard = WhyUnheard(sim, leader.id());
     const bool too_few_run = unheard.cause == StallCause::kTooFewRunning;
-    const LocalizedText entry = StrandedEntry(sim, leader, hides_commands);
+    const LocalizedText entry = StrandedEntry(sim, leader, wording.hides_commands);
     if (!entry.empty()) {
         return say(too_few_run
                        ? _("Too few voters are running, so {leader} cannot commit {entry}.")
@@ -130,7 +130,7 @@ LocalizedText StateWithoutMajority(const Cluster& cluster, const Node& leader,
     if (unheard.is_heard)
         return say(_("A majority hears {leader}, the leader, but too few replies reach it."));
     const std::vector<NodeId> rivals = LatestCandidates(cluster);
-    if (rivals.size() == 1) {
+    if (rivals.size() == 1 && wording.names_candidates) {
         return say(_("{leader} cannot reach a majority. {candidate} can, and is a candidate."),
                    {"candidate", PrintServer(rivals.front())});
     }
@@ -139,14 +139,15 @@ LocalizedText StateWithoutMajority(const Cluster& cluster, const Node& leader,
                    : _("{leader} is the leader of term {term}, but cannot reach a majority."));
 }
 
-LocalizedText StateOfOneLeader(const Cluster& cluster, const Node& leader, bool hides_commands) {
+LocalizedText StateOfOneLeader(const Cluster& cluster, const Node& leader, StateWording wording) {
+    const bool hides_commands = wording.hides_commands;
     const Simulation& sim = cluster.simulation();
     const NodeId id = leader.id();
     const auto say = SentenceAbout(leader);
     constexpr MsgId kPlainSentence = _("{leader} is the leader of term {term}.");
     if (!IsRunning(sim, id)) return say(_("{leader}, the leader of term {term}, is paused."));
     if (!cluster.Knows(Knowledge::kInternals)) return say(kPlainSentence);
-    if (!ReachesMajority(sim, id)) return StateWithoutMajority(cluster, leader, hides_commands);
+    if (!ReachesMajority(sim, id)) return StateWithoutMajority(cluster, leader, wording);
     if (leader.options().bugs.ChangesCommitQuorum()) return say(kPlainSentence);
     const auto would_follow = [&](NodeId voter) {
         return AreConnected(sim, id, voter) &&
@@ -226,7 +227,7 @@ LocalizedText StateOfLeaders(const Cluster& cluster, const std::vector<const Nod
         entry);
 }
 
-LocalizedText StateWithoutLeader(const Cluster& cluster) {
+LocalizedText StateWithoutLeader(const Cluster& cluster, StateWording wording) {
     const Simulation& sim = cluster.simulation();
     if (!cluster.Knows(Knowledge::kInternals)) return _("No leader is known.");
     if (std::ranges::none_of(cluster.servers(), &Server::up)) return _("All servers are down.");
@@ -238,6 +239,7 @@ LocalizedText StateWithoutLeader(const Cluster& cluster) {
     if (cause == StallCause::kLogBehind)
         return _("There is no leader. No voter reaches a majority that would accept its log.");
     if (const std::vector<NodeId> candidates = LatestCandidates(cluster); !candidates.empty()) {
+        if (!wording.names_candidates) return _("There is no leader. An election is in progress.");
         const Term term = cluster.server(candidates.front()).node().current_term();
         return FormatText(candidates.size() == 1
                               ? _("There is no leader. {servers} is a candidate in term {term}.")
@@ -257,13 +259,13 @@ LocalizedText StateWithoutLeader(const Cluster& cluster) {
 
 }  // namespace
 
-LocalizedText DescribeState(const Cluster& cluster, bool hides_commands) {
+LocalizedText DescribeState(const Cluster& cluster, StateWording wording) {
     if (cluster.is_draw_only()) return _("This state is only a drawing. It cannot be run.");
     std::vector<const Node*> leaders;
     for (const Server& server : cluster.servers()) {
         if (server.up() && server.node().role() == Role::kLeader) leaders.push_back(&server.node());
     }
-    if (leaders.empty()) return StateWithoutLeader(cluster);
+    if (leaders.empty()) return StateWithoutLeader(cluster, wording);
     // An imported trace need not give terms, and nothing can be compared without them.
     if (std::ranges::count(leaders, Term{0}, &Node::current_term) > 0) {
         std::vector<NodeId> ids(leaders.size());
@@ -272,9 +274,9 @@ LocalizedText DescribeState(const Cluster& cluster, bool hides_commands) {
                                           : _("{servers} each consider themselves the leader."),
                           {{"servers", ListOfServers(ids)}});
     }
-    if (leaders.size() == 1) return StateOfOneLeader(cluster, *leaders.front(), hides_commands);
+    if (leaders.size() == 1) return StateOfOneLeader(cluster, *leaders.front(), wording);
     std::ranges::stable_sort(leaders, std::greater(), &Node::current_term);
-    return StateOfLeaders(cluster, leaders, hides_commands);
+    return StateOfLeaders(cluster, leaders, wording.hides_commands);
 }
 
 LocalizedText DescribeWaitForLeader(const Request& request) {

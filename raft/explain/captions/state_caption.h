@@ -7,14 +7,20 @@
 
 namespace raft::explain {
 
+struct StateWording {
+    bool hides_commands = false;  // Refer to entries by index.
+    // While time runs, a sentence that lists the candidates would change too quickly to be read.
+    bool names_candidates = true;
+};
+
 // Returns one or two sentences in the present tense, such as "Two leaders. Only S2 can reach a
 // majority, so S1 cannot commit x=2." They depend only on the current state, and their causes come
 // from raft/sim/monitors/diagnosis.h. Heartbeats and the replication of an entry do not change
-// them. With `hides_commands`, they refer to entries by index.
+// them.
 //
 // Every sentence about a simulated cluster needs a check in
 // tests/raft/explain/facts/stated_causes_test.cpp.
-[[nodiscard]] LocalizedText DescribeState(const Cluster& cluster, bool hides_commands = false);
+[[nodiscard]] LocalizedText DescribeState(const Cluster& cluster, StateWording wording = {});
 
 // Says that there is no leader, and that the client of `request` waits for one.
 [[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);

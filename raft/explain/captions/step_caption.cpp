@@ -618,7 +618,6 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     ShortenLists(main, cluster);
     const FactText text = DescribeFact(main);
     caption.event = main.event;
-    caption.pattern = main.body.index();
     caption.is_idle = WeightOf(main, sim) <= Weight::kLostMessage;
     if (caption.is_idle && size == StepSize::kRound && caption.heartbeat_count > 0) {
         caption.details = text.sentence;

@@ -27,8 +27,6 @@ struct StepCaption {
     LocalizedText details{};
     // An event of the input that made the main change, or 0 if there is none.
     EventId event = 0;
-    // Equal for sentences of the same kind of fact. Playback gives repeats less reading time.
-    std::size_t pattern = 0;
     bool is_idle = true;  // Only heartbeats, replies and lost messages have moved.
     Micros elapsed = 0;   // Since the end of the previous step.
     int heartbeat_count = 0;

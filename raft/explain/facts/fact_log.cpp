@@ -814,7 +814,7 @@ void FactLog::AddStuckEntries(const Event& event, const Diagnosis& why_no_commit
 // ---- BranchMilestones ----
 
 void BranchMilestones::Update(History& history, const RecentEvents& recent_events) {
-    // A run of up to this many events is covered completely. That is an hour at automatic speed.
+    // A run of up to this many events is covered completely. That is about an hour of Play.
     constexpr EventId kWholeRunEvents = 100'000;
     // In a longer one, a seek replays about this many events on each side of the cursor.
     constexpr EventId kReachEvents = 8000;

@@ -157,6 +157,10 @@ struct ClientMessage {
     [[nodiscard]] std::optional<Micros> arrival_time() const {
         return held || awaits_manual_delivery ? std::nullopt : std::optional(due_at);
     }
+    // Whether it only stands for a connection that has broken, and is no reply of a server.
+    [[nodiscard]] bool ends_connection() const {
+        return content.status == RequestStatus::kFailed && !content.leader_hint;
+    }
 };
 
 // A request that `forwarder` has passed on to `leader`, and whose reply it has yet to pass back.

@@ -1,4 +1,4 @@
-// Divides a run into rounds, the unit by which the Step and Play buttons advance.
+// Divides a run into rounds, the unit by which the Step button advances.
 //
 // An *input* is a message, a timer, a disk write or an action, handled completely. A *round* is a
 // sequence of inputs that a viewer can take in as one thing, such as four followers granting their

@@ -115,15 +115,15 @@ std::optional<Position> History::ReplayToFindStop(Replay& replay, StepSize size,
 // Bounds a look-ahead, which a frame waits for.
 constexpr int kItemsAheadMax = 2000;
 
-StepForecast ForecastStep(const Cluster& cluster, StepSize size) {
+Micros ForecastStepEnd(const Cluster& cluster, StepSize size) {
     Cluster copy = cluster;
     copy.SetRecording(false);
     for (int i = 0; i < kItemsAheadMax && copy.StepEvent(); ++i) {
         if (copy.rounds().end().event != cluster.rounds().end().event &&
             IsStop(copy, size, nullptr))
-            return {copy.now(), copy.rounds().effect() >= RoundTracker::Effect::kChange};
+            break;
     }
-    return {copy.now()};
+    return copy.now();
 }
 
 bool HasSettled(const Cluster& cluster) {
@@ -146,7 +146,7 @@ bool HasSettled(const Cluster& cluster) {
 StepAnimation::StepAnimation(const Cluster& cluster, StepSize size, Micros first_move_time)
     : start_time_(cluster.now()),
       flight_time_(start_time_),
-      end_time_(std::max(ForecastStep(cluster, size).end_time, first_move_time)) {
+      end_time_(std::max(ForecastStepEnd(cluster, size), first_move_time)) {
     if (!cluster.network().empty() || cluster.simulation().clients.in_transit_count() > 0) return;
     if (first_move_time < end_time_) flight_time_ = first_move_time;
 }

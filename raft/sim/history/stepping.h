@@ -48,14 +48,8 @@ class ForwardStep {
     std::uint64_t restart_count_;
 };
 
-// How the next step ends, unless an action comes first.
-struct StepForecast {
-    Micros end_time = 0;
-    bool has_change = false;
-};
-
-// Simulates a copy of `cluster`.
-[[nodiscard]] StepForecast ForecastStep(const Cluster& cluster, StepSize size);
+// Returns the time at which the next step ends, unless an action comes first. Simulates a copy.
+[[nodiscard]] Micros ForecastStepEnd(const Cluster& cluster, StepSize size);
 
 // Whether only heartbeats and their replies will follow, unless there is an action.
 [[nodiscard]] bool HasSettled(const Cluster& cluster);

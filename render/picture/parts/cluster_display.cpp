@@ -261,12 +261,9 @@ bool ExampleShows(const View& view, raft::sim::ScreenPart part) {
 }
 
 std::optional<Micros> FinishedDuration(const View& view) {
-    constexpr Micros kPlaybackMs = 5'000;
     if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
         return std::nullopt;
-    // The automatic speed is slow only while something happens.
-    return kPlaybackMs *
-           (view.app_state.auto_speed ? raft::explain::kSpeedDefault : view.app_state.speed);
+    return 250 * raft::kMillisecond;  // About six seconds of Play.
 }
 
 std::string ShortName(const View& view, raft::NodeId id) {
@@ -363,9 +360,7 @@ const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluste
 }
 
 bool IsPictured(const raft::sim::ClientMessage& message) {
-    const bool ends_connection =
-        message.content.status == raft::sim::RequestStatus::kFailed && !message.content.leader_hint;
-    return message.id != 0 && (message.held || !ends_connection);
+    return message.id != 0 && (message.held || !message.ends_connection());
 }
 
 std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 
+#include "raft/explain/events/event_rank.h"
 #include "raft/sim/monitors/diagnosis.h"
 #include "render/picture/parts/annotations.h"
 #include "render/picture/parts/shapes.h"
@@ -43,7 +44,8 @@ const raft::VoteCounted* VoteBefore(const RecentEvents& events, const raft::sim:
 
 std::map<NodeId, Decisions> LatestDecisions(const View& view) {
     std::map<NodeId, Decisions> decisions;
-    if (&view.cluster != &view.app_state.history.cluster()) return decisions;
+    if (&view.cluster != &view.app_state.history.cluster() || !view.style.shows_brief_marks)
+        return decisions;
     const RecentEvents& recent_events = view.app_state.recent_events;
     const auto& events = recent_events.major_events();
     const raft::sim::EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
@@ -144,6 +146,9 @@ class TallyReader {
     [[nodiscard]] bool CountsLastEntry() const {
         const Index last = node_.log().last_index();
         if (node_.leading() == nullptr || last == 0) return false;
+        // Under load, another entry is the last one in every flight.
+        if (!view_.style.shows_brief_marks && raft::explain::IsUnderLoad(view_.cluster))
+            return false;
         if (last > node_.commit_index() && !view_.cluster.IsCommitted(node_.log(), last))
             return true;
         // With no step caption, as in a video, the tally stays until a follower knows the commit.

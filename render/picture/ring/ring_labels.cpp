@@ -131,7 +131,7 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
     constexpr std::size_t kNamedFollowersMax = 4;
     const AppState& state = view.app_state;
     if (node.leading() == nullptr || state.step == nullptr || !state.step->is_idle ||
-        state.playing || state.is_animating_step || &view.cluster != &state.history.cluster() ||
+        state.is_animating_step || &view.cluster != &state.history.cluster() ||
         !view.Shows(ScreenPart::kProgress))
         return;
     std::set<raft::NodeId> followers;
@@ -166,7 +166,7 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
 }
 
 void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
-    if (node.role() != raft::Role::kFollower) return;
+    if (node.role() != raft::Role::kFollower || !view.style.shows_brief_marks) return;
     const Server* const earlier = ServerBeforeStep(view, node.id());
     const bool is_new =
         earlier != nullptr && (earlier->node().voted_for() != node.voted_for() ||

@@ -84,10 +84,9 @@ void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
 }
 
 void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
-    // How long a lost message stays visible, in real milliseconds of playback.
-    constexpr Micros kFadeMs = 900;
     const Micros now = view.cluster.now();
-    const Micros fade_duration = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
+    // A lost message stays visible for a little longer than a flight.
+    const Micros fade_duration = std::max<Micros>(view.cluster.options().latency.high * 6 / 5, 1);
     const auto& losses = view.app_state.recent_events.lost_messages();
     for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
          ++loss) {
@@ -183,7 +182,9 @@ Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::Cli
     const RingLayout& ring = scene.layout;
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
     const Vec2 center = ring.node_centers[slot];
-    const SceneLabel* const card = CardOf(view, scene, hop);
+    // Under load, cards change places while their messages fly, and would take those along.
+    const bool follows_card = !view.InPlay() || !raft::explain::IsUnderLoad(view.cluster);
+    const SceneLabel* const card = follows_card ? CardOf(view, scene, hop) : nullptr;
     const float margin = MessageSizeOf(scene) / 2 + 1;
     const Vec2 goal =
         card != nullptr
@@ -453,54 +454,49 @@ bool LooksReordered(const SceneMessage& symbol, Vec2 offset, const SceneMessage&
     return (Dot(lead, symbol.placement.direction) > 0) != is_ahead;
 }
 
-// Returns how much `symbol`, moved by `offset`, would cover. Unless `avoids_all` is set, this
-// counts only those of `others` that are on its lane or of the same RPC and requester, since
-// avoiding one that crosses its lane would make it jump during playback.
+// Returns how much `symbol`, moved by `offset`, would cover of the cluster and of `others`.
 float CoveredArea(const RingScene& scene, const SceneMessage& symbol, Vec2 offset,
-                  std::span<SceneMessage* const> others, bool avoids_all) {
+                  std::span<SceneMessage* const> others) {
     constexpr float kSymbolGap = 2;  // In pixels.
     const Rect bounds = symbol.bounds();
     const Rect box = Rect{bounds.min + offset, bounds.max + offset}.Inset(-kSymbolGap);
-    float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
+    float area = AreaOnCluster(scene, box.Inset(kSymbolGap));
     for (const SceneMessage* const other : others) {
         if (other == &symbol) continue;
         if (LooksReordered(symbol, offset, *other)) return std::numeric_limits<float>::max();
         const Rect other_bounds = other->bounds();
         if (!other_bounds.Overlaps(box)) continue;
         const Rect common = Intersection(other_bounds, box);
-        if (avoids_all || other->lane.from == symbol.lane.from ||
-            (other->symbol.type == symbol.symbol.type &&
-             RequesterOf(*other) == RequesterOf(symbol)))
-            area += common.width() * common.height();
+        area += common.width() * common.height();
     }
     return area;
 }
 
 // Returns a small offset that takes `symbol` off `others`, or else the one at which it covers the
-// least. It is along the lane or, with `avoids_all`, may be beside it.
+// least. It is along the lane, or else beside it.
 Vec2 FreeOffset(const RingScene& scene, const SceneMessage& symbol,
-                std::span<SceneMessage* const> others, bool avoids_all) {
+                std::span<SceneMessage* const> others) {
     constexpr int kPlaces = 24;
     constexpr int kRows = 25;
     const auto alternate = [](int i) {
         return std::trunc(static_cast<float>(i % 2 == 0 ? i : -i) / 2);
     };
     Vec2 best{};
-    float least_area = CoveredArea(scene, symbol, best, others, avoids_all);
+    float least_area = CoveredArea(scene, symbol, best, others);
     // A lane may be too short for its symbols. They then use the link from rim to rim, and stand
     // beside it only if that is full.
     const float length = std::max(Distance(symbol.lane.from, symbol.lane.to), 1.0F);
-    const bool may_overrun = avoids_all && !symbol.is_stopped && symbol.message != nullptr;
+    const bool may_overrun = !symbol.is_stopped && symbol.message != nullptr;
     const float overrun = may_overrun ? scene.layout.node_radius / 2 / length : 0;
     const Vec2 along = symbol.placement.direction * (symbol.placement.size / 4);
-    for (int row = 1; row <= (avoids_all ? kRows : 1) && least_area > 0; ++row) {
+    for (int row = 1; row <= kRows && least_area > 0; ++row) {
         for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
             const float fraction = symbol.fraction + alternate(i) / kPlaces * (1 + overrun);
             if (fraction < -overrun || fraction > 1 + overrun) continue;
             const Vec2 offset = PointOn(symbol.lane, fraction) -
                                 PointOn(symbol.lane, symbol.fraction) +
                                 Vec2{-along.y, along.x} * alternate(row);
-            const float area = CoveredArea(scene, symbol, offset, others, avoids_all);
+            const float area = CoveredArea(scene, symbol, offset, others);
             if (area >= least_area) continue;
             best = offset;
             least_area = area;
@@ -514,12 +510,10 @@ void Shift(SceneMessage& symbol, Vec2 offset) {
     symbol.box = {symbol.box.min + offset, symbol.box.max + offset};
 }
 
-// Moves the symbols off each other and, with `avoids_all`, off the servers and their labels.
-void SpreadMessages(RingScene& scene, bool avoids_all) {
+// Moves the symbols off each other, the servers and their labels.
+void SpreadMessages(RingScene& scene) {
     std::vector<SceneMessage*> symbols;
-    for (SceneMessage& symbol : scene.messages) {
-        if (symbol.message != nullptr || avoids_all) symbols.push_back(&symbol);
-    }
+    for (SceneMessage& symbol : scene.messages) symbols.push_back(&symbol);
     // A short lane has the fewest places, so its symbols choose first. Those that follow must make
     // way toward the receiver or, if they are held, toward the sender.
     std::ranges::stable_sort(symbols, {}, [](const SceneMessage* symbol) {
@@ -529,14 +523,14 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
     });
     std::vector<Vec2> offsets(symbols.size());
     for (std::size_t i = 0; i < symbols.size(); ++i) {
-        offsets[i] = FreeOffset(scene, *symbols[i], std::span(symbols).first(i), avoids_all);
+        offsets[i] = FreeOffset(scene, *symbols[i], std::span(symbols).first(i));
         Shift(*symbols[i], offsets[i]);
     }
     // An early symbol may have taken the only place of a later one, and now chooses again.
-    for (std::size_t i = 0; i < symbols.size() && avoids_all; ++i) {
-        if (CoveredArea(scene, *symbols[i], {}, symbols, avoids_all) == 0) continue;
+    for (std::size_t i = 0; i < symbols.size(); ++i) {
+        if (CoveredArea(scene, *symbols[i], {}, symbols) == 0) continue;
         Shift(*symbols[i], offsets[i] * -1);
-        Shift(*symbols[i], FreeOffset(scene, *symbols[i], symbols, avoids_all));
+        Shift(*symbols[i], FreeOffset(scene, *symbols[i], symbols));
     }
 }
 
@@ -713,7 +707,7 @@ NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const Na
 
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
     MessageGroups(view, scene).AddAll();
-    if (scene.messages.size() <= kSpreadMax) SpreadMessages(scene, view.style.spreads_messages);
+    if (view.style.spreads_messages && scene.messages.size() <= kSpreadMax) SpreadMessages(scene);
     AddSizes(view, metrics, scene);
     if (view.style.names_messages && scene.messages.size() <= kSpreadMax)
         AddNames(view, metrics, scene);

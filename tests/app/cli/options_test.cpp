@@ -52,7 +52,7 @@ TEST_CASE("options: without arguments the window opens with its defaults") {
     CHECK(start.file.empty());
     CHECK(start.start_time == 0);
     CHECK_FALSE(start.new_session);
-    CHECK_FALSE(start.speed.has_value());
+    CHECK(start.speed == raft::explain::Speed{});
 }
 
 TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme and a seed") {
@@ -61,7 +61,7 @@ TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme an
                          "--theme=dark", "--seed", "42", "--new"});
     CHECK(options.start.file == "leader-crash");
     CHECK(options.start.start_time == 300 * raft::sim::kMillisecond);
-    CHECK(options.start.speed.value_or(0) == doctest::Approx(0.02));
+    CHECK(options.start.speed == raft::explain::FixedSpeed(0.02));
     CHECK(options.start.seed == 42);
     CHECK(options.start.new_session);
     CHECK(options.size == views::PixelSize{1280, 720});
@@ -96,7 +96,7 @@ TEST_CASE("options: a video has a time range, a speed and a frame rate") {
     CHECK(video.format == views::VideoFormat::kMp4);
     CHECK(video.range_start == views::TimeSpec{100 * raft::sim::kMillisecond});
     CHECK(video.range_end == views::TimeSpec{600 * raft::sim::kMillisecond});
-    CHECK(video.speed == 100);
+    CHECK(video.speed == raft::explain::FixedSpeed(0.1));
     CHECK(video.fps == 30);
     CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(views::VideoOptions()).fps == 20);
     CHECK_FALSE(RenderOptionsOf({"x", "-o", "x.png"}).video.has_value());

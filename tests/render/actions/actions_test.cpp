@@ -261,9 +261,9 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
 TEST_CASE("keys: a symbol shortcut works with any modifier that the layout needs") {
     ActionFixture fixture;
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, true);
-    CHECK(fixture.Type("+") == Intents{SetSpeed{0.2}});
+    CHECK(fixture.Type("+") == Intents{SetSpeed{{2}}});
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, false);
-    CHECK(fixture.Type("-") == Intents{SetSpeed{0.01}});
+    CHECK(fixture.Type("-") == Intents{SetSpeed{{0.5}}});
 }
 
 TEST_CASE("keys: escape closes one thing at a time, from the top, but never the full screen") {

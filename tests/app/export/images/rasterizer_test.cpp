@@ -168,7 +168,7 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
     constexpr int kFrames = 30;
     exports::OffscreenRenderer screen(kSize);
     session::Workspace workspace{session::LoadScript("leader-crash").value()};
-    workspace.run().document().SetSpeed(raft::explain::SpeedFrom(0.1));
+    workspace.run().document().SetSpeed(raft::explain::FixedSpeed(0.1));
     workspace.run().document().PlayThrough();
     render::views::UiState ui;
     int redrawn = 0;

@@ -96,6 +96,12 @@ bool IsTrue(const std::string& caption, const Cluster& cluster) {
         const raft::LogCommand* const command = node.log().At(index).command();
         return command != nullptr && command->operation.value == "2";
     }
+    if (caption.empty()) return true;
+    if (says("election is in progress") &&
+        std::ranges::none_of(cluster.servers(), [](const raft::sim::Server& server) {
+            return server.up() && server.node().role() == raft::Role::kCandidate;
+        }))
+        return false;
     if (!says("There is no leader.") || cluster.leader()) return false;
     return says("is a candidate") ? is(raft::Role::kCandidate) : n.empty();
 }
@@ -117,7 +123,7 @@ TEST_CASE("video: each caption of the failover is true of its frame") {
         CHECK(IsTrue(caption, cluster));
     });
     CHECK(captions.front() == "There is no leader. Election timers are running.");
-    for (const char* const words : {"is a candidate", "is the leader"}) {
+    for (const char* const words : {"election is in progress", "is the leader"}) {
         CAPTURE(words);
         const auto has_them = [&](const std::string& one) { return one.find(words) != one.npos; };
         CHECK(std::ranges::count_if(captions, has_them) >= 30);  // For a second.
@@ -144,6 +150,48 @@ TEST_CASE("video: a long idle stretch is fast-forwarded, and the event after it 
     CHECK(FramesBetween(shots, kSecond, crash - 1) < 12 * 10);
     CHECK(FramesBetween(shots, crash) >= (2 + 2) * 10);  // Including the hold at the end.
     CHECK(shots.back().at == crash + 90 * kMillisecond);
+}
+
+TEST_CASE("video: a caption that would last less than a second is left out, except for the last") {
+    const session::LoadedScript script = ScriptOf(
+        "seed 404\ncluster 5\ntimeout S4\nrun until leader S4\nput k 1\nrun 80ms\n"
+        "partition {S4 S5} {S1 S2 S3}\nput k 2 to S4\nrun 60ms\ntimeout S2\nrun until leader S2\n"
+        "put k 3 to S2 as C2\nrun 100ms\nheal\nrun 150ms\n");
+    for (const VideoOptions& video : {VideoOptions{.target_duration = 20 * kSecond},
+                                      VideoOptions{.target_duration = 8 * kSecond},
+                                      VideoOptions{.speed = raft::explain::FixedSpeed(0.05)}}) {
+        for (const raft::Language language :
+             {raft::Language::kEnglish, raft::explain::NextLanguage(raft::Language::kEnglish)}) {
+            const std::vector<Shot> shots = Play(script, video, {}, language);
+            CHECK_FALSE(shots.back().caption.empty());
+            const std::vector<Shot> captions = CaptionsOf(shots);
+            CHECK(captions.size() >= 2);
+            for (std::size_t i = 0; i + 1 < captions.size(); ++i)
+                CHECK_MESSAGE(captions[i].frames >= video.fps, captions[i].caption);
+        }
+    }
+}
+
+TEST_CASE("video: a recording of Play has the frames of the window, and passes a script's pause") {
+    const std::string text =
+        "seed 3\nrun until leader\nput x 1\nrun 20ms\nsay \"The write is on its way.\"\n"
+        "run 60ms\n";
+    const VideoOptions video{.speed = raft::explain::Speed{}, .fps = 50};
+    const std::vector<Shot> shots = Play(ScriptOf(text), video);
+    session::Workspace window(ScriptOf(text));
+    window.Apply(render::views::Play{});
+    for (const Shot& shot : shots) {
+        CHECK((shot.at == window.run().history().now() && shot.frames == 1));
+        window.Advance(kSecond / video.fps);
+    }
+    CHECK(window.run().document().runner().finished(window.run().history()));
+    const std::vector<Shot> captions = CaptionsOf(shots);
+    const auto said = std::ranges::find(captions, "The write is on its way.", &Shot::caption);
+    REQUIRE(said != captions.end());
+    CHECK(said->frames > 2 * video.fps);
+    CHECK(FramesBetween(shots, said->at, said->at) >= said->frames);
+    CHECK(Play(ScriptOf(text + "pause-here\nrun 50ms\n"), video).back().at >
+          shots.back().at + 45 * kMillisecond);
 }
 
 TEST_CASE("video: the frame rate does not change the playing time") {
@@ -281,7 +329,7 @@ TEST_CASE("video: a new cluster and a jump back in time are marked, with or with
                      "goto \"a\"\ncrash S1\nsay \"Two.\"\nrun 100ms\nsay \"Three.\"\n"
                      "cluster 3\nsay \"Four.\"\nrun 100ms\nsay \"Five.\"\n"));
         VideoOptions video{.narrated = narrated};
-        if (!narrated) video.speed = raft::explain::SpeedFrom(0.02);
+        if (!narrated) video.speed = raft::explain::FixedSpeed(0.02);
         auto timeline = exports::VideoTimeline::Start(workspace, video);
         REQUIRE(timeline.ok());
         render::views::UiState ui;

@@ -24,7 +24,7 @@ using raft::sim::Micros;
 session::Workspace Playing(std::string_view script) {
     session::Workspace workspace(ScriptOf(script));
     workspace.saved_run().document().Play();
-    workspace.saved_run().document().SetSpeed(1000);
+    workspace.saved_run().document().SetSpeed(raft::explain::kRealTime);
     return workspace;
 }
 
@@ -456,7 +456,7 @@ TEST_CASE("session: an undone action stays undone until it is redone") {
         if (way == 1) workspace.Apply(views::StepForward{});
         if (way == 2) workspace.Apply(views::GoToTime{50 * kMillisecond});
         CHECK(up(1));
-        workspace.saved_run().document().SetSpeed(1000);
+        workspace.saved_run().document().SetSpeed(raft::explain::kRealTime);
         PlayFor(workspace, 300 * kMillisecond);
         CHECK_FALSE(up(0));  // Seeking back replays the action that was not undone.
         CHECK(up(1));

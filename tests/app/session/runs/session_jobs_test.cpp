@@ -188,7 +188,7 @@ TEST_CASE("session: no text of ours lets anybody wait") {
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
     session::Workspace workspace(ScriptOf("cluster 9 extended\nload 100000/s\n"));
-    workspace.run().document().SetSpeed(raft::explain::kSpeedMax);
+    workspace.run().document().SetSpeed(raft::explain::FixedSpeed(10));
     workspace.run().document().Play();
     for (int i = 0; i < 5; ++i) {
         const raft::sim::EventId before = workspace.run().cluster().last_event();

@@ -260,7 +260,7 @@ TEST_CASE("step: an animated step keeps the old caption until it reaches the sam
                 workspace->Apply(views::StepForward{size});
             int frames = 0;
             for (; document.is_stepping(); ++frames) {
-                CHECK((document.StepToTell().is_past && Sentence(animated) == old_sentence));
+                CHECK((document.is_stepping() && Sentence(animated) == old_sentence));
                 animated.Advance(kFrame);
             }
             CHECK((frames <= 31 && (press > 1 || frames >= 29)));

@@ -33,7 +33,7 @@ struct Deed {
 const std::vector<Deed>& Deeds() {
     static const std::vector<Deed> deeds = {{30, views::RunCommandText{"put x 1"}},
                                             {40, views::RunCommandText{"crash S1"}},
-                                            {55, views::SetSpeed{0.4}},
+                                            {55, views::SetSpeed{raft::explain::FixedSpeed(0.4)}},
                                             {60, views::RunCommandText{"cut S2 S3"}},
                                             {64, views::Pause{}},
                                             {66, views::StepForward{}},
@@ -57,7 +57,7 @@ const std::vector<Deed>& Deeds() {
 session::Workspace PlayAt(int frames_per_second) {
     session::Workspace workspace(
         ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
-    workspace.run().document().SetSpeed(raft::explain::SpeedFrom(0.1));
+    workspace.run().document().SetSpeed(raft::explain::FixedSpeed(0.1));
     workspace.run().document().Play();
     Micros before = 0;
     std::size_t next = 0;
@@ -77,7 +77,7 @@ session::Workspace PlayAt(int frames_per_second) {
 session::Workspace Started(std::string_view script) {
     session::Workspace workspace(ScriptOf(script));
     workspace.run().document().Play();
-    workspace.run().document().SetSpeed(1000);
+    workspace.run().document().SetSpeed(raft::explain::kRealTime);
     return workspace;
 }
 
@@ -238,7 +238,7 @@ TEST_CASE("demo cluster: its tour shows a write that survives a crash, unless th
     play(4);
     const raft::NodeId first = cluster().leader().value();
     SUBCASE("untouched") {
-        play(4);
+        play(7);
         for (const auto& server : cluster().servers()) CHECK(server.node().commit_index() == 1);
         play(6);
         CHECK_FALSE(cluster().server(first).up());
@@ -255,7 +255,7 @@ TEST_CASE("demo cluster: its tour shows a write that survives a crash, unless th
 TEST_CASE("demo cluster: each caption of its tour stays long enough to be read") {
     session::DemoCluster demo;
     std::map<std::string, raft::sim::Micros> durations;
-    for (raft::sim::Micros time = 0; time < 15 * raft::kSecond; time += kFrame) {
+    for (raft::sim::Micros time = 0; time < 20 * raft::kSecond; time += kFrame) {
         demo.Advance(kFrame, false, false);
         const std::string caption = demo.Caption().english();
         durations[caption] += kFrame;

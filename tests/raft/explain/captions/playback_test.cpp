@@ -1,14 +1,20 @@
-// Tests playback speed: virtual time depends only on elapsed real time, not on the frame rate.
+// Tests the speeds of playback, and the line of milestones. For the pace, see
+// tests/app/session/runs/pacing_test.cpp.
 #include "raft/explain/captions/playback.h"
 
 #include <doctest/doctest.h>
+
+#include <string>
+#include <vector>
+
+#include "raft/explain/facts/fact.h"
 
 namespace raft::explain::playback_test {
 
 namespace {
 
 // The virtual time of one real second, cut into `frames` frames of whole microseconds.
-Micros SecondIn(int frames, Speed speed) {
+Micros SecondIn(int frames, Speed speed, double pace) {
     Playback playback;
     playback.SetSpeed(speed);
     playback.Play();
@@ -16,79 +22,83 @@ Micros SecondIn(int frames, Speed speed) {
     Micros before = 0;
     for (int i = 1; i <= frames; ++i) {
         const Micros now = kSecond * i / frames;
-        virtual_time += playback.Take(now - before);
+        virtual_time += playback.Take(now - before, pace);
         before = now;
     }
     return virtual_time;
 }
 
+Fact Crash(EventId event, std::uint32_t server) {
+    return {.body = facts::Crashed{{.change = LifecycleChange::kCrashed}},
+            .event = event,
+            .servers = {NodeId{server}}};
+}
+
 }  // namespace
 
 TEST_CASE("playback: a second gives the same virtual time at 7, 10, 60 and 240 frames") {
-    for (const Speed speed : {Speed{1}, Speed{3}, Speed{50}, Speed{333}, Speed{1000}, kSpeedMax}) {
-        INFO(speed);
-        for (const int frames : {1, 7, 10, 60, 240}) CHECK(SecondIn(frames, speed) == speed * 1000);
+    for (const int frames : {1, 7, 10, 60, 240}) {
+        CAPTURE(frames);
+        for (const int speed : {1, 3, 50, 333, 1000, 10'000})
+            CHECK(SecondIn(frames, FixedSpeed(speed / 1000.0), 0.02) == speed * 1000);
+        CHECK(SecondIn(frames, {2}, 0.02) == 40'000);
+        CHECK(SecondIn(frames, {0.5}, 0.0001) == 50);
     }
 }
 
 TEST_CASE("playback: no time passes while paused, and none is caught up afterwards") {
     Playback playback;
-    CHECK(playback.Take(kSecond) == 0);
+    CHECK(playback.Take(kSecond, 0.05) == 0);
     playback.Play();
-    CHECK(playback.Take(1000) == kSpeedDefault);
+    CHECK(playback.Take(1000, 0.05) == 50);
     playback.Pause();
-    CHECK(playback.Take(kSecond) == 0);
+    CHECK(playback.Take(kSecond, 0.05) == 0);
 }
 
 TEST_CASE("playback: a change of speed keeps the accumulated fraction of a microsecond") {
     Playback playback;
     playback.Play();
-    playback.SetSpeed(500);
-    CHECK(playback.Take(1) == 0);  // Half a microsecond.
-    playback.SetSpeed(250);
-    CHECK(playback.Take(2) == 1);  // The other half.
+    playback.SetSpeed(FixedSpeed(0.5));
+    CHECK(playback.Take(1, 1) == 0);  // Half a microsecond.
+    playback.SetSpeed({});
+    CHECK(playback.Take(2, 0.25) == 1);  // The other half.
 }
 
-TEST_CASE("playback: the speed is clamped to the supported range") {
-    CHECK(SpeedFrom(0.02) == 20);
-    CHECK(SpeedFrom(0) == kSpeedMin);
-    CHECK(SpeedFrom(-3) == kSpeedMin);
-    CHECK(SpeedFrom(1e9) == kSpeedMax);
-    CHECK(ToDouble(20) == doctest::Approx(0.02));
-}
-
-TEST_CASE("playback: a speed is written as a fraction below 1, as a number above") {
-    CHECK(SpeedText(1) == "1/1000×");
-    CHECK(SpeedText(20) == "1/50×");
-    CHECK(SpeedText(500) == "1/2×");
-    CHECK(SpeedText(1000) == "1×");
-    CHECK(SpeedText(2500) == "2.5×");
-    CHECK(SpeedText(10'000) == "10×");
-}
-
-TEST_CASE("speed: faster and slower walk the same steps and stop at the ends") {
-    int steps = 0;
-    double speed = kSpeedPresets.front();
-    while (speed < kSpeedPresets.back()) {
-        const double next = Faster(speed);
-        REQUIRE(next > speed);
-        CHECK(Slower(next) == doctest::Approx(speed));
-        speed = next;
-        ++steps;
+TEST_CASE("playback: Faster and Slower go through the presets, and stop at their ends") {
+    std::string texts;
+    for (std::size_t i = 0; i < kSpeedPresets.size(); ++i) {
+        const Speed speed = kSpeedPresets[i];
+        texts += SpeedText(speed).english() + " ";
+        CHECK(Faster(speed) == kSpeedPresets[std::min(i + 1, kSpeedPresets.size() - 1)]);
+        CHECK(Slower(speed) == kSpeedPresets[i > 0 ? i - 1 : 0]);
     }
-    CHECK(steps == 4);
-    CHECK(Faster(kSpeedPresets.back()) == doctest::Approx(kSpeedPresets.back()));
-    CHECK(Slower(kSpeedPresets.front()) == doctest::Approx(kSpeedPresets.front()));
+    CHECK(texts == "½× 1× 2× 4× Real time ");
+    // These come only from --speed.
+    CHECK(SpeedText(FixedSpeed(0.05)).english() == "0.05 s/s");
+    CHECK(Faster(FixedSpeed(0.05)) == Speed{2});
+    CHECK(Slower(FixedSpeed(0.05)) == Speed{0.5});
+    CHECK(Faster(FixedSpeed(5)) == FixedSpeed(5));
+    CHECK(Slower(FixedSpeed(5)) == Speed{4});
 }
 
-TEST_CASE("speed: one between two steps goes to the neighbours") {
-    CHECK(Faster(0.3) == doctest::Approx(1));
-    CHECK(Slower(0.3) == doctest::Approx(0.2));
-}
-
-TEST_CASE("speed: beyond the presets, faster never slows down and slower never speeds up") {
-    CHECK(Faster(10) == doctest::Approx(10));
-    CHECK(Slower(0.001) == doctest::Approx(0.001));
+TEST_CASE("milestone line: it stays until it has been read, and then skips to the latest") {
+    MilestoneLine line;
+    std::vector<Fact> past;
+    const auto text_after = [&](Micros real_time) {
+        line.Update(past, std::nullopt, real_time);
+        return line.text().english();
+    };
+    CHECK(text_after(0) == "");
+    past = {Crash(10, 1)};
+    CHECK(text_after(1) == "S1 crashed.");
+    past = {Crash(10, 1), Crash(20, 2), Crash(30, 3), {.body = facts::Campaigned{}, .event = 40}};
+    CHECK(text_after(MilestoneLine::kDurationMin - 1) == "S1 crashed.");
+    CHECK(text_after(1) == "S3 crashed.");
+    // The script goes back in time.
+    past.resize(2);
+    CHECK(text_after(1) == "S2 crashed.");
+    past.clear();
+    CHECK(text_after(1) == "");
 }
 
 }  // namespace raft::explain::playback_test

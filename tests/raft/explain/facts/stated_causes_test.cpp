@@ -897,6 +897,12 @@ constexpr CauseKind kSituations[] = {
      [](const Statement& s) { return Lead(s, 0) && Blocks<Fault::kLog>(s); }},
     {"There is no leader. {servers} is a candidate in term {term}.", NamesCandidates},
     {"There is no leader. {servers} are candidates in term {term}.", NamesCandidates},
+    {"There is no leader. An election is in progress.",
+     [](const Statement& s) {
+         return Lead(s, 0) && std::ranges::any_of(s.cluster.servers(), [](const Server& one) {
+                    return one.up() && !one.paused() && one.node().role() == Role::kCandidate;
+                });
+     }},
     {"There is no leader. {client} will send its request as soon as one is elected.",
      [](const Statement& s) {
          return Lead(s, 0) && SomeWaitingRequest(s, [&](const Request& one) {
@@ -913,8 +919,9 @@ constexpr CauseKind kSituations[] = {
 };
 
 // Checks the situation of `cluster` against the longest pattern that it has, and counts that.
-void CheckSituation(const Cluster& cluster, std::map<std::string, int>& counts) {
-    const std::string sentence = DescribeState(cluster).english();
+void CheckSituation(const Cluster& cluster, StateWording wording,
+                    std::map<std::string, int>& counts) {
+    const std::string sentence = DescribeState(cluster, wording).english();
     Statement statement{cluster, {}, std::nullopt, cluster.leader().value_or(NodeId{})};
     if (!cluster.leader()) statement.stall = Stall::kNoLeader;
     const auto matched_length = [&](const CauseKind& kind) {
@@ -1026,7 +1033,8 @@ TEST_CASE("situation: every sentence is true of the state, in random runs") {
         }
         for (int step = 0; step < 6; ++step) {
             INFO("seed " << seed << "\n" << run.script);
-            CheckSituation(run.cluster(), counts);
+            for (const bool names_candidates : {true, false})
+                CheckSituation(run.cluster(), {.names_candidates = names_candidates}, counts);
             if (step == 1) run.Type(FillIn(random.Pick(kLastingFaults), run, random));
             if (step % 2 == 0) Disturb(run, random, 1);
             if (step % 2 == 1) run.Type(FillIn("put x $ to S# no-session; run 8ms", run, random));

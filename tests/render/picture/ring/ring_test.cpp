@@ -605,8 +605,8 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
 TEST_CASE(
     "ring: of the messages that a cut has stopped on one link, one is drawn, without a count") {
     HeadlessScreen screen;
-    screen.app_state.speed = 1000;  // Losses stay visible for 900 ms of playback.
-    screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncut S1 S2\nrun 120ms\n");
+    // A loss stays visible for a little longer than a flight.
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncut S1 S2\nset latency 100ms\nrun 220ms\n");
     REQUIRE(screen.recent_events.lost_messages().size() >= 2);
     screen.app_state.focused_event = nullptr;
     RecordingCanvas paper;
