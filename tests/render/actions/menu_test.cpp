@@ -480,8 +480,8 @@ TEST_CASE("options: the label names the extensions that are on") {
         return label.text.english() + " | " + label.short_text.english();
     };
     CHECK(label_after("cluster 5") == "Figure 2 | Figure 2");
-    CHECK(label_after("set latency 20ms\nset heartbeat 10ms\nset loss 5%") ==
-          "Figure 2 | Figure 2");
+    CHECK(label_after("set latency 20ms\nset heartbeat 10ms") == "Figure 2 | Figure 2");
+    CHECK(label_after("set loss 5%") == "Figure 2 + 5% loss | Figure 2 + 5% loss");
     CHECK(label_after("set noop on") == "Figure 2 + no-op | Figure 2 + no-op");
     CHECK(label_after("set prevote on\nset noop on") ==
           "Figure 2 + no-op, pre-vote | Figure 2 + …");
