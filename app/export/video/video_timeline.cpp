@@ -371,7 +371,8 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
 
 bool VideoTimeline::ContinuePlay(Micros real_time) {
     session::Document& document = workspace_->run().document();
-    workspace_->Advance(real_time);
+    // Even the first frame plays for an instant, so that it shows the actions of its time.
+    workspace_->Advance(std::max<Micros>(real_time, 1));
     workspace_->FinishWork();
     const raft::sim::History& history = document.history();
     // Nobody could press Play after a `pause-here`.

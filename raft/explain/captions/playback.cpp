@@ -144,16 +144,24 @@ void MilestoneLine::Update(std::span<const Fact> past, std::optional<HiddenComma
     event_ = latest->event;
     real_time_left_ = kDurationMin;
 
-    // A step-down and the overwrites after it follow each other too closely for a line each.
-    Fact told = *latest;
-    auto earlier = find_major(latest + 1);
-    while (told.Is<facts::Overwritten>() && earlier != past.rend() && MergeServers(told, *earlier))
-        earlier = find_major(earlier + 1);
-    if (hidden) NameEntriesByIndex(told);
-    text_ = DescribeFact(told).sentence;
-    if (told.Is<facts::Overwritten>() && earlier != past.rend() &&
-        earlier->Is<facts::SteppedDown>())
-        text_ = JoinSentences(DescribeFact(*earlier).sentence, text_);
+    const auto sentence_of = [&](Fact fact) {
+        if (hidden) NameEntriesByIndex(fact);
+        return DescribeFact(fact).sentence;
+    };
+    // A step-down and the overwrites around it follow each other too closely for a line each.
+    const Fact* step_down = nullptr;
+    std::optional<Fact> overwrite;
+    for (auto fact = latest; fact != past.rend(); fact = find_major(fact + 1)) {
+        if (fact->Is<facts::SteppedDown>() && step_down == nullptr) {
+            step_down = &*fact;
+        } else if (fact->Is<facts::Overwritten>() && !overwrite) {
+            overwrite = *fact;
+        } else if (!overwrite || !MergeServers(*overwrite, *fact)) {
+            break;
+        }
+    }
+    text_ = sentence_of(overwrite.value_or(*latest));
+    if (overwrite && step_down != nullptr) text_ = JoinSentences(sentence_of(*step_down), text_);
 }
 
 }  // namespace raft::explain

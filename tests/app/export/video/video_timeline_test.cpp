@@ -180,6 +180,7 @@ TEST_CASE("video: a recording of Play has the frames of the window, and passes a
     const std::vector<Shot> shots = Play(ScriptOf(text), video);
     session::Workspace window(ScriptOf(text));
     window.Apply(render::views::Play{});
+    window.Advance(1);
     for (const Shot& shot : shots) {
         CHECK((shot.at == window.run().history().now() && shot.frames == 1));
         window.Advance(kSecond / video.fps);
