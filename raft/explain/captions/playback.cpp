@@ -78,15 +78,16 @@ double PaceOf(const Cluster& cluster, std::optional<Micros> next_move) {
 
 // ---- The speed ----
 
+constexpr Speed kFastestPace = kSpeedPresets[kSpeedPresets.size() - 2];
+
 Speed Faster(Speed speed) {
     if (speed.is_fixed) return speed.factor < 1 ? Faster({}) : speed;
-    const auto* const next = std::ranges::find(kSpeedPresets, Speed{2 * speed.factor});
-    return next != kSpeedPresets.end() ? *next : kRealTime;
+    return speed == kFastestPace ? kRealTime : Speed{speed.factor * 2};
 }
 
 Speed Slower(Speed speed) {
-    if (speed.is_fixed) return speed.factor < 1 ? Slower({}) : kSpeedPresets.end()[-2];
-    return {std::max(speed.factor / 2, kSpeedPresets.front().factor)};
+    if (speed.is_fixed) return speed.factor < 1 ? Slower({}) : kFastestPace;
+    return speed == kSpeedPresets.front() ? speed : Speed{speed.factor / 2};
 }
 
 LocalizedText SpeedText(Speed speed) {
