@@ -85,8 +85,11 @@ void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
 
 void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
     const Micros now = view.cluster.now();
-    // A lost message stays visible for a little longer than a flight.
-    const Micros fade_duration = std::max<Micros>(view.cluster.options().latency.high * 6 / 5, 1);
+    // A lost message stays visible for a little longer than a flight. The text of a page may refer
+    // to one, so there the time is fixed.
+    const Micros fade_duration = view.app_state.narration.state != Narration::State::kInactive
+                                     ? 18 * raft::kMillisecond
+                                     : view.cluster.options().latency.high * 6 / 5 + 1;
     const auto& losses = view.app_state.recent_events.lost_messages();
     for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
          ++loss) {
