@@ -65,18 +65,19 @@ ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
     return {"DURATION", session::ParseDuration, _("a duration of at most an hour"), example};
 }
 
-ValueSyntax<raft::explain::Speed> SpeedSyntax() {
-    const auto parse = [](const std::string& text) -> std::optional<raft::explain::Speed> {
-        if (text == "auto") return kAutoSpeed;
-        if (text == "play") return raft::explain::Speed{};
+ValueSyntax<SpeedChoice> SpeedSyntax() {
+    const auto parse = [](const std::string& text) -> std::optional<SpeedChoice> {
+        if (text == "auto") return SpeedChoice{};
+        if (text == "play") return SpeedChoice{raft::explain::Speed{}};
         const std::size_t slash = text.find('/');
         const auto numerator = ParseDecimal(text.substr(0, slash));
         const auto denominator =
             slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
         const auto speed =
             numerator && denominator > 0 ? std::optional(*numerator / *denominator) : std::nullopt;
-        if (!(speed >= 0.001 && speed <= 10)) return std::nullopt;
-        return raft::explain::FixedSpeed(*speed);
+        if (!(speed >= raft::explain::kFixedSpeedMin && speed <= raft::explain::kFixedSpeedMax))
+            return std::nullopt;
+        return SpeedChoice{raft::explain::FixedSpeed(*speed)};
     };
     return {"SPEED", parse, _("auto, play, or simulated seconds per second, from 1/1000 to 10"),
             "1/20"};

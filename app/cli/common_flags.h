@@ -54,10 +54,11 @@ std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
 // "3..7", or one number.
 [[nodiscard]] ValueSyntax<session::NumberRange> RangeSyntax(const char* example);
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
-// Simulated seconds per second, as "0.05" or "1/20"; "play" for the pace of Play; or "auto", which
-// gives `kAutoSpeed`. That is no speed, and leaves the choice to the subcommand.
-[[nodiscard]] ValueSyntax<raft::explain::Speed> SpeedSyntax();
-constexpr raft::explain::Speed kAutoSpeed{.factor = 0};
+struct SpeedChoice {
+    std::optional<raft::explain::Speed> speed{};  // Without it, the subcommand chooses.
+};
+// Simulated seconds per second, as "0.05" or "1/20"; "play" for the pace of Play; or "auto".
+[[nodiscard]] ValueSyntax<SpeedChoice> SpeedSyntax();
 [[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();  // "WxH", from 320x240 to 7680x4320.
 [[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
 [[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();

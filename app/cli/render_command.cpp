@@ -85,7 +85,7 @@ struct RenderFlags {
     std::optional<session::TimeSpec> from{};
     std::optional<session::TimeSpec> to{};
     std::optional<session::NumberRange> pages{};
-    std::optional<raft::explain::Speed> speed{};
+    std::optional<SpeedChoice> speed{};
     exports::FigureOptions figure{};
     exports::VideoOptions video{};
 };
@@ -331,7 +331,7 @@ std::optional<Error> CheckFlagsWithoutOutput(const CommandLine& args) {
 std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderFlags& flags,
                                           RenderOptions& options) {
     // Each of these pairs would set the pace, or the captions, in two ways.
-    const bool has_speed = flags.speed.value_or(kAutoSpeed) != kAutoSpeed;
+    const bool has_speed = flags.speed && flags.speed->speed;
     for (const char* const narration_flag : {"--page", "--captions"}) {
         for (const char* const other_flag : {"--length", "--caption"}) {
             if (auto error = args.Conflict(narration_flag, other_flag)) return error;
@@ -347,7 +347,7 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
     video.range_end = flags.to;
     video.page_range = flags.pages;
     video.narrated = video.narrated || video.page_range;
-    if (has_speed) video.speed = flags.speed;
+    if (has_speed) video.speed = flags.speed->speed;
     const bool is_gif = video.format == exports::VideoFormat::kGif;
     if (!args.HasFlag("--fps")) video.fps = views::DefaultFps(video.format);
     if (is_gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};

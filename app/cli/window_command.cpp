@@ -54,11 +54,12 @@ Examples:
 Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     WindowOptions options;
     session::StartOptions& start = options.start;
+    SpeedChoice speed_choice;
     bool print_version = false;
     args.Add("--new", start.new_session, _("Resume neither the last run nor a lesson"));
     args.Add("--at", DurationSyntax("300ms"), start.start_time,
              _("Skip to this time, such as 300ms"));
-    args.Add("--speed", SpeedSyntax(), start.speed,
+    args.Add("--speed", SpeedSyntax(), speed_choice,
              _("play (the default), which slows down for messages, or simulated seconds per "
                "second, from 1/1000 to 10"));
     args.Add("--seed", SeedSyntax(), start.seed, _("Random seed (default: the script's own)"));
@@ -78,7 +79,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
         Print("Raftarium " RAFTARIUM_VERSION "\n");
         return 0;
     }
-    if (start.speed == kAutoSpeed) start.speed = {};
+    start.speed = speed_choice.speed.value_or(raft::explain::Speed{});
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
     if (session::IsLink(start.file)) {

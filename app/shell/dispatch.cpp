@@ -2,6 +2,8 @@
 
 #include "app/shell/dispatch.h"
 
+#include <algorithm>
+#include <string>
 #include <utility>
 #include <variant>
 
@@ -12,11 +14,23 @@
 #include "app/shell/follow_workspace.h"
 #include "app/shell/share_link.h"
 #include "app/shell/view_input.h"
-#include "raft/sim/commands/history_commands.h"
+#include "raft/base/text.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/types/print.h"
+#include "render/state/view.h"
 
 namespace app::shell {
 
 namespace {
+
+// Returns whether `target` is a server that `command` singles out. A partition names them all.
+bool IsDirectedAt(const raft::sim::Command& command, const views::Target& target) {
+    if (target.kind != views::TargetKind::kServer || command.Is<raft::sim::Partition>())
+        return false;
+    const std::string line = raft::sim::Print(command);
+    return std::ranges::count(raft::SplitWords(line), raft::PrintServer(views::NodeAt(target.id))) >
+           0;
+}
 
 struct Dispatcher {
     Workspace& workspace;
@@ -30,11 +44,12 @@ struct Dispatcher {
         if (PassesTitleSlide(intent)) return;
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(session::ForStudent(*request, ui));
-        // A selection that was made for an action would direct the next one too.
-        if (const auto* const command = std::get_if<raft::sim::Command>(&intent);
-            command != nullptr && command->Is<raft::sim::Undo>() && !workspace.undo_text().empty())
-            ui.selected_target = {};
+        const std::size_t redo_count = undo_stack().redo_count();
         workspace.Apply(intent);
+        // The click that chose the server of an action is undone with it.
+        if (undo_stack().redo_count() > redo_count &&
+            IsDirectedAt(undo_stack().last_undone(), ui.selected_target))
+            ui.selected_target = {};
         if (std::holds_alternative<views::Restart>(intent)) {
             // The user's tab stays, instead of the one that the script opens with.
             const views::ViewKind tab = ui.dock_view;
@@ -59,6 +74,10 @@ struct Dispatcher {
     void operator()(const views::AppIntent& intent) const {
         workspace.run().lesson().FinishStep();
         std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
+    }
+
+    [[nodiscard]] const session::UndoStack& undo_stack() const {
+        return workspace.run().document().undo_stack();
     }
 
     void Open(const views::OpenScenario& open) const {

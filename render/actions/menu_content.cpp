@@ -765,8 +765,7 @@ ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
             add(raft::LocalizedText(std::string(spec.name) + " " +
                                     PrintOptionValue(ValueOf(options, spec.id))));
     }
-    // It is a fault, but unlike the others it outlasts Start over, and the picture has no mark for
-    // it.
+    // Message loss outlasts Start over, and the picture has no lasting mark for it.
     if (differs(kLoss))
         add(raft::FormatText(_("{rate} loss"), {{"rate", sim::PrintPercent(options.loss_rate)}}));
     constexpr MsgId kFigure2 = _("Figure 2", "the protocol in use");

@@ -519,7 +519,7 @@ void DrawSpeedMenu(const View& view, Vec2 screen) {
     float width = -gap;
     for (const auto speed : raft::explain::kSpeedPresets) width += width_of(speed) + gap;
     const char* const explanation =
-        view.Say(_("Except in real time, the clock slows down while messages are in flight."));
+        view.Say(_("At ½× to 4×, the clock slows down while messages are in flight."));
     const float text_height =
         WrappedHeight(view, explanation, FontKind::kRegular, theme.font_size.small, width);
     const Vec2 size{width + 2 * margin, row_height + 2 * gap + text_height + 2 * margin};

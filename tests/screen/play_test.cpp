@@ -58,7 +58,7 @@ class Window {
         workspace.FinishWork();
         Draw();
     }
-    void Type(const std::string& command) { Do(*workspace.run().jobs().Parse(command)); }
+    void Type(const std::string& command) { Do(views::RunCommandText{command}); }
     void PlayAndPause(int frame_count) {
         Do(views::Play{});
         for (int i = 0; i < frame_count; ++i) {
@@ -172,6 +172,7 @@ views::ViewKind TabFor(std::uint32_t seed) {
 }  // namespace
 
 TEST_CASE("play: an election, a write and a failover are quick, and the picture is calm") {
+    double failovers_under_load = 0;
     for (const int seed : {1, 2, 3, 4}) {
         CAPTURE(seed);
         PlayViewer viewer(seed);
@@ -186,9 +187,10 @@ TEST_CASE("play: an election, a write and a failover are quick, and the picture 
 
         PlayViewer loaded(seed, "run until leader\nload 10/s\nrun 500ms\n");
         loaded.WatchSimulated(100 * kMillisecond);
-        CHECK(loaded.WatchFailover() < 20);
+        failovers_under_load += loaded.WatchFailover();
         CheckIsCalm(loaded);
     }
+    CHECK(failovers_under_load / 4 < 13.3);
 }
 
 TEST_CASE("play: the headline tells the state, and the second line the latest milestone") {
@@ -305,15 +307,19 @@ TEST_CASE("paused picture: after a what-if and Undo, the whole window is as it w
             // An action in the past would start a branch.
             window.Type("goto end");
             window.Do(views::StepForward{i % 2 == 0 ? StepSize::kRound : StepSize::kInput});
+            const std::string action = RandomAction(window.workspace.run().cluster(), random);
+            // The user clicks the server of the action. Any other selection was there before.
+            const std::size_t name =
+                action.starts_with("partition") ? action.npos : action.find('S');
+            const bool has_server = name != action.npos;
+            const views::Target server{views::TargetKind::kServer,
+                                       has_server ? std::stoul(action.substr(name + 1)) - 1 : 3, 0};
+            window.Do(views::Select{has_server ? views::Target{} : server});
             const exports::Image before = window.AtRest();
             const auto action_count = window.workspace.run().history().position().action_count;
-            const std::string action = RandomAction(window.workspace.run().cluster(), random);
-            window.Do(views::Select{{views::TargetKind::kServer, random() % 5, 0}});
+            window.Do(views::Select{server});
             window.Type(action);
-            if (window.workspace.run().history().position().action_count == action_count) {
-                window.Do(views::Select{});
-                continue;
-            }
+            if (window.workspace.run().history().position().action_count == action_count) continue;
             for (auto steps = random() % 4; steps > 0; --steps) window.Do(views::StepForward{});
             if (random() % 2 == 0) window.PlayAndPause(20);
             window.Type("undo");

@@ -213,7 +213,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
         clip.frame_count = FramesIn(playing_time);
         if (video.target_duration) clip.period = playing_time;
     }
-    Micros hold_frames = video.speed ? 0 : FramesIn(kFinalHold);
+    Micros hold_frames = video.speed && video.speed->is_fixed ? 0 : FramesIn(kFinalHold);
     if (video.target_duration) {
         hold_frames = std::min(*video.target_duration / 5, kFinalHold) * fps_ / kSecond;
         Micros frames = *video.target_duration * fps_ / kSecond - hold_frames - 1;
@@ -279,11 +279,12 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     if (finished_) return 0;
     const std::size_t frames = narrated_ ? NextOfPages(ui) : NextOfClip(ui);
     // The notice holds the script's latest text, which may no longer be true. An error stays, and
-    // Play itself waits for a text to be read.
+    // so does a text that the window's caption shows, because Play waits for it to be read.
     session::Document& document = workspace_->run().document();
-    if (!document.script_problem() && !records_play_) document.MarkNoticeOutdated();
+    const bool has_window_caption = records_play_ && captions_.empty() && ui.caption_open;
+    if (!document.script_problem() && !has_window_caption) document.MarkNoticeOutdated();
     if (!narrated_) UpdateExample();
-    if (!ui.slide || (records_play_ && captions_.empty())) return frames;
+    if (!ui.slide || has_window_caption) return frames;
     if (narrated_) {
         const bool is_moving = workspace_->run().narration().state == PageState::kAnimating;
         ui.slide->caption = is_moving ? std::optional<std::string>("") : std::nullopt;

@@ -159,7 +159,8 @@ void UndoStack::DiscardUndoneFuture(History& history) {
 
 std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
                                                       const Command& command) {
-    UndoStep step{.cursor_before = history.cursor(), .branch = history.branch()};
+    UndoStep step{
+        .command = command, .cursor_before = history.cursor(), .branch = history.branch()};
     if (IsAction(command)) {
         step.kind = UndoStep::Kind::kAction;
         step.text = raft::explain::SentenceOf(command);

@@ -6,6 +6,7 @@
 // it has a bookmark or a child branch. Running the clock and seeking are not undoable steps.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -34,6 +35,11 @@ class UndoStack {
 
     [[nodiscard]] bool can_undo() const { return !undo_steps_.empty(); }
     [[nodiscard]] bool can_redo() const { return !redo_steps_.empty(); }
+    [[nodiscard]] std::size_t redo_count() const { return redo_steps_.size(); }
+    // The command that was undone last. REQUIRES: `can_redo()`.
+    [[nodiscard]] const raft::sim::Command& last_undone() const {
+        return redo_steps_.back().command;
+    }
     // The step that would be undone or redone, as a sentence; empty if there is none. For a
     // gesture, that of its last command is followed by "…".
     [[nodiscard]] raft::LocalizedText undo_text() const { return TextOfLast(undo_steps_); }
@@ -68,6 +74,7 @@ class UndoStack {
         // or by acting in the past.
         enum class Kind { kAction, kBranch, kName, kBookmark, kPrune };
 
+        raft::sim::Command command{};
         raft::LocalizedText text{};
         Kind kind = Kind::kAction;
         std::uint64_t gesture = 0;  // Equal for the steps of one gesture; 0 for a single command.

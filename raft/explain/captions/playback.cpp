@@ -81,12 +81,14 @@ double PaceOf(const Cluster& cluster, std::optional<Micros> next_move) {
 constexpr Speed kFastestPace = kSpeedPresets[kSpeedPresets.size() - 2];
 
 Speed Faster(Speed speed) {
-    if (speed.is_fixed) return speed.factor < 1 ? Faster({}) : speed;
+    if (speed == kRealTime) return speed;
+    if (speed.is_fixed) return FixedSpeed(std::min(speed.factor * 2, kFixedSpeedMax));
     return speed == kFastestPace ? kRealTime : Speed{speed.factor * 2};
 }
 
 Speed Slower(Speed speed) {
-    if (speed.is_fixed) return speed.factor < 1 ? Slower({}) : kFastestPace;
+    if (speed == kRealTime) return kFastestPace;
+    if (speed.is_fixed) return FixedSpeed(std::max(speed.factor / 2, kFixedSpeedMin));
     return speed == kSpeedPresets.front() ? speed : Speed{speed.factor / 2};
 }
 

@@ -33,11 +33,13 @@ struct Speed {
     return {virtual_seconds_per_second, /*is_fixed=*/true};
 }
 
+inline constexpr double kFixedSpeedMin = 0.001;
+inline constexpr double kFixedSpeedMax = 10;
 inline constexpr Speed kRealTime = FixedSpeed(1);
 // The speeds that the window offers, from the slowest.
 inline constexpr std::array<Speed, 5> kSpeedPresets{{{0.5}, {1}, {2}, {4}, kRealTime}};
 
-// Return the next preset, or `speed` if there is none. A fixed speed below real time counts as 1×.
+// Return the next preset, or `speed` if there is none. Another fixed speed doubles or halves.
 [[nodiscard]] Speed Faster(Speed speed);
 [[nodiscard]] Speed Slower(Speed speed);
 // "½×", "2×", "Real time" or "0.05 s/s".

@@ -260,10 +260,16 @@ bool ExampleShows(const View& view, raft::sim::ScreenPart part) {
     return std::ranges::count(view.app_state.narration.example_parts, part) > 0;
 }
 
+Micros LifetimeOfMark(const View& view, Micros simulated, Micros real) {
+    const raft::explain::Speed speed = view.app_state.speed;
+    if (!view.app_state.playing || !speed.is_fixed) return simulated;
+    return std::max(simulated, static_cast<Micros>(static_cast<double>(real) * speed.factor));
+}
+
 std::optional<Micros> FinishedDuration(const View& view) {
     if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
         return std::nullopt;
-    return 250 * raft::kMillisecond;  // About six seconds of Play.
+    return LifetimeOfMark(view, 250 * raft::kMillisecond, 5 * raft::kSecond);
 }
 
 std::string ShortName(const View& view, raft::NodeId id) {

@@ -84,6 +84,9 @@ struct PartitionSide {
 // Returns how long a finished item, such as a request, stays visible, in simulated time: a few
 // seconds of playback. Returns nullopt in a lesson or a figure, whose text may refer to the item.
 [[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);
+// Returns the `simulated` time for which a mark stays. While the run plays at a fixed speed, that
+// is extended to last for `real` time. A paused picture does not depend on the speed.
+[[nodiscard]] Micros LifetimeOfMark(const View& view, Micros simulated, Micros real);
 // Returns the name of a server if it fits in a symbol, and otherwise one or two characters.
 [[nodiscard]] std::string ShortName(const View& view, raft::NodeId id);
 // Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.

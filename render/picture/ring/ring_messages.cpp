@@ -87,9 +87,11 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
     const Micros now = view.cluster.now();
     // A lost message stays visible for a little longer than a flight. The text of a page may refer
     // to one, so there the time is fixed.
-    const Micros fade_duration = view.app_state.narration.state != Narration::State::kInactive
-                                     ? 18 * raft::kMillisecond
-                                     : view.cluster.options().latency.high * 6 / 5 + 1;
+    const Micros fade_duration =
+        view.app_state.narration.state != Narration::State::kInactive
+            ? 18 * raft::kMillisecond
+            : LifetimeOfMark(view, view.cluster.options().latency.high * 6 / 5 + 1,
+                             900 * raft::kMillisecond);
     const auto& losses = view.app_state.recent_events.lost_messages();
     for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
          ++loss) {

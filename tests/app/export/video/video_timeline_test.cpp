@@ -182,7 +182,8 @@ TEST_CASE("video: a recording of Play has the frames of the window, and passes a
     window.Apply(render::views::Play{});
     window.Advance(1);
     for (const Shot& shot : shots) {
-        CHECK((shot.at == window.run().history().now() && shot.frames == 1));
+        CHECK(shot.at == window.run().history().now());
+        CHECK(shot.frames == (&shot == &shots.back() ? 1 + 2 * video.fps : 1));
         window.Advance(kSecond / video.fps);
     }
     CHECK(window.run().document().runner().finished(window.run().history()));
@@ -191,6 +192,10 @@ TEST_CASE("video: a recording of Play has the frames of the window, and passes a
     REQUIRE(said != captions.end());
     CHECK(said->frames > 2 * video.fps);
     CHECK(FramesBetween(shots, said->at, said->at) >= said->frames);
+    // Nothing waits for a text that the author's caption has replaced.
+    VideoOptions captioned = video;
+    captioned.captions = {{.text = "Mine"}};
+    CHECK(FramesBetween(Play(ScriptOf(text), captioned), said->at, said->at) <= 2);
     CHECK(Play(ScriptOf(text + "pause-here\nrun 50ms\n"), video).back().at >
           shots.back().at + 45 * kMillisecond);
 }

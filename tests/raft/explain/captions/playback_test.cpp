@@ -75,10 +75,11 @@ TEST_CASE("playback: Faster and Slower go through the presets, and stop at their
     CHECK(texts == "½× 1× 2× 4× Real time ");
     // These come only from --speed.
     CHECK(SpeedText(FixedSpeed(0.05)).english() == "0.05 s/s");
-    CHECK(Faster(FixedSpeed(0.05)) == Speed{2});
-    CHECK(Slower(FixedSpeed(0.05)) == Speed{0.5});
-    CHECK(Faster(FixedSpeed(5)) == FixedSpeed(5));
-    CHECK(Slower(FixedSpeed(5)) == Speed{4});
+    CHECK(Faster(FixedSpeed(0.05)) == FixedSpeed(0.1));
+    CHECK(Faster(FixedSpeed(0.5)) == kRealTime);
+    CHECK(Faster(FixedSpeed(8)) == FixedSpeed(10));
+    CHECK(Slower(FixedSpeed(5)) == FixedSpeed(2.5));
+    CHECK(Slower(FixedSpeed(0.001)) == FixedSpeed(0.001));
 }
 
 TEST_CASE("milestone line: it stays until it has been read, and then skips to the latest") {
