@@ -223,7 +223,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     // A side run has no other control for its steps.
     const bool is_needed =
         view.app_state.narration.has_left_page() || view.ui.shows_title_slide || is_pointing;
-    if (!view.shows_controls || !(is_shown || is_needed)) return;
+    if (!view.shows_controls || view.ui.captures_frame || !(is_shown || is_needed)) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};

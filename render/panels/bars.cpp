@@ -53,7 +53,7 @@ MsgId PlayLabel(const View& view) {
 
 constexpr float kClockWidth = 112;  // In unscaled pixels.
 
-// Draws the time above the speed control.
+// Draws the time, above the speed control if there is one.
 void DrawClock(const View& view, const Rect& box) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -62,7 +62,8 @@ void DrawClock(const View& view, const Rect& box) {
     const std::string time = TimeText(view.cluster.now());
     const float available = box.width() - theme.spacing.small;
     style.size *= std::min(available / canvas.MeasureText(time, style).x, 1.0F);
-    canvas.Text({middle.x, (box.min.y + middle.y) / 2}, time, style);
+    const bool has_speed = view.shows_controls && WhyNoSpeed(view).empty();
+    canvas.Text({middle.x, has_speed ? (box.min.y + middle.y) / 2 : middle.y}, time, style);
     DrawSpeedControl(view, {middle, box.max});
 }
 
