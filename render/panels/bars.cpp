@@ -338,6 +338,7 @@ struct TopBarState {
     float tools_x = 0;
     bool shows_navigation = true;  // If false, the main menu lists the navigation instead.
     int frame_number = -1;         // ImGui's, when the bar was last drawn.
+    Action last_clicked = Action::kOther;
 };
 
 // Fills the bar from both ends. As the window narrows, the pills shorten, the app's name
@@ -395,7 +396,12 @@ class TopBar {
     // The button is underlined if it is the `current` section.
     void DrawButton(const TopBarButton& button, const Rect& box, bool current = false) {
         const Action action = button.action;
-        if (InvisibleButtonAt(button.id, box)) Perform(view_, action);
+        if (InvisibleButtonAt(button.id, box)) {
+            // The first click of a double click may have put another button under the pointer.
+            Action& last_clicked = view_.ViewState<TopBarState>().last_clicked;
+            if (!IsRepeatedClick()) last_clicked = action;
+            if (last_clicked == action) Perform(view_, action);
+        }
         TextStyle style = style_;
         if (ImGui::IsItemHovered() || IsOn(view_.ui, action)) style.color = theme_.text;
         ActionTooltip(view_, action);
