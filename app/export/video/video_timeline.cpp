@@ -26,7 +26,7 @@ constexpr Micros kVideoFramesMax = 20'000;
 // For how long the last image stays, so that its caption can be read before the video loops.
 constexpr Micros kFinalHold = 2 * kSecond;
 // A caption that lasts less than this is only a flash.
-constexpr Micros kCaptionMin = kSecond;
+constexpr Micros kCaptionMin = 800 * kMillisecond;
 
 // Returns the simulated time that the rest of the script takes, not counting seeks.
 Micros TimeLeftInScript(const session::Run& run) {

@@ -152,7 +152,7 @@ TEST_CASE("video: a long idle stretch is fast-forwarded, and the event after it 
     CHECK(shots.back().at == crash + 90 * kMillisecond);
 }
 
-TEST_CASE("video: a caption that would last less than a second is left out, except for the last") {
+TEST_CASE("video: a caption that would last less than 0.8 s is left out, except for the last") {
     const session::LoadedScript script = ScriptOf(
         "seed 404\ncluster 5\ntimeout S4\nrun until leader S4\nput k 1\nrun 80ms\n"
         "partition {S4 S5} {S1 S2 S3}\nput k 2 to S4\nrun 60ms\ntimeout S2\nrun until leader S2\n"
@@ -167,7 +167,7 @@ TEST_CASE("video: a caption that would last less than a second is left out, exce
             const std::vector<Shot> captions = CaptionsOf(shots);
             CHECK(captions.size() >= 2);
             for (std::size_t i = 0; i + 1 < captions.size(); ++i)
-                CHECK_MESSAGE(captions[i].frames >= video.fps, captions[i].caption);
+                CHECK_MESSAGE(10 * captions[i].frames >= 8 * video.fps, captions[i].caption);
         }
     }
 }
