@@ -85,7 +85,7 @@ class PlayViewer {
 
     [[nodiscard]] const raft::sim::Cluster& cluster() const { return workspace_.run().cluster(); }
     // The longest time for which the simulated clock has stood still.
-    [[nodiscard]] double longest_standstill() const { return longest_standstill_; }
+    [[nodiscard]] double longest_freeze() const { return longest_freeze_; }
     // The farthest that a message has moved from one frame to the next, in pixels.
     [[nodiscard]] float longest_move() const { return longest_move_; }
     [[nodiscard]] const std::vector<ShownText>& headlines() const { return headlines_; }
@@ -113,8 +113,8 @@ class PlayViewer {
             },
             static_cast<float>(kFrameSeconds));
         seconds_ += kFrameSeconds;
-        standstill_ = cluster().now() == time_before ? standstill_ + kFrameSeconds : 0;
-        longest_standstill_ = std::max(longest_standstill_, standstill_);
+        freeze_ = cluster().now() == time_before ? freeze_ + kFrameSeconds : 0;
+        longest_freeze_ = std::max(longest_freeze_, freeze_);
     }
 
     // Notes the caption and the messages of the frame that has just been drawn.
@@ -153,8 +153,8 @@ class PlayViewer {
     shell::Platform platform_{.animates_steps = true};
 
     double seconds_ = 0;
-    double standstill_ = 0;  // Up to this frame.
-    double longest_standstill_ = 0;
+    double freeze_ = 0;  // Up to this frame.
+    double longest_freeze_ = 0;
     float longest_move_ = 0;
     std::map<raft::sim::MessageId, render::Vec2> message_places_{};  // In the previous frame.
     std::vector<ShownText> headlines_{};

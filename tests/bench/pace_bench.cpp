@@ -1,4 +1,4 @@
-// Measures how long a viewer of Play waits, and how calm the picture is meanwhile.
+// Measures how long a viewer of Play waits, and how steady the picture is meanwhile.
 //
 // The counters are the result, and the CPU time does not matter. The waits are medians of 20 seeds
 // in real seconds on an artificial clock, and the others are the worst case of all seeds.
@@ -21,14 +21,14 @@ void WatchSeeds(benchmark::State& state, const char* setup,
                 void (*watch)(PlayViewer& viewer, int seed, Waits& waits)) {
     constexpr int kSeedCount = 20;
     Waits waits;
-    double standstill = 0;
+    double freeze = 0;
     double move = 0;
     double headline = 1000;
     for (auto _ : state) {
         for (int seed = 1; seed <= kSeedCount; ++seed) {
             PlayViewer viewer(seed, setup);
             watch(viewer, seed, waits);
-            standstill = std::max(standstill, viewer.longest_standstill());
+            freeze = std::max(freeze, viewer.longest_freeze());
             move = std::max<double>(move, viewer.longest_move());
             headline = std::min(headline, viewer.shortest_headline());
         }
@@ -37,7 +37,7 @@ void WatchSeeds(benchmark::State& state, const char* setup,
         std::ranges::sort(seconds);
         state.counters[name] = (seconds[kSeedCount / 2 - 1] + seconds[kSeedCount / 2]) / 2;
     }
-    state.counters["longest_standstill"] = standstill;
+    state.counters["longest_freeze"] = freeze;
     state.counters["longest_move_px"] = move;
     state.counters["shortest_headline"] = headline;
 }

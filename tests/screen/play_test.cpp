@@ -26,8 +26,8 @@ namespace {
 using raft::kMillisecond;
 using raft::sim::StepSize;
 
-void CheckIsCalm(const PlayViewer& viewer) {
-    CHECK(viewer.longest_standstill() == 0);
+void CheckIsSteady(const PlayViewer& viewer) {
+    CHECK(viewer.longest_freeze() == 0);
     CHECK(viewer.longest_move() <= 12);
     CHECK(viewer.shortest_headline() >= 0.5);
 }
@@ -171,7 +171,7 @@ views::ViewKind TabFor(std::uint32_t seed) {
 
 }  // namespace
 
-TEST_CASE("play: an election, a write and a failover are quick, and the picture is calm") {
+TEST_CASE("play: an election, a write and a failover are quick, and the picture is steady") {
     double failovers_under_load = 0;
     for (const int seed : {1, 2, 3, 4}) {
         CAPTURE(seed);
@@ -183,12 +183,12 @@ TEST_CASE("play: an election, a write and a failover are quick, and the picture 
         CHECK(write < 3.8);
         viewer.WatchSimulated(70 * kMillisecond);
         CHECK(viewer.WatchFailover() < 7.3);
-        CheckIsCalm(viewer);
+        CheckIsSteady(viewer);
 
         PlayViewer loaded(seed, "run until leader\nload 10/s\nrun 500ms\n");
         loaded.WatchSimulated(100 * kMillisecond);
         failovers_under_load += loaded.WatchFailover();
-        CheckIsCalm(loaded);
+        CheckIsSteady(loaded);
     }
     CHECK(failovers_under_load / 4 < 13.3);
 }
