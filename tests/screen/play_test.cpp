@@ -266,7 +266,7 @@ TEST_CASE("play: marks of one flight are hidden, the rules name no event, and Pa
 }
 
 TEST_CASE("paused picture: it is that of the same run opened afresh, however it was reached") {
-    for (std::uint32_t seed = 1; seed <= Scaled(9); ++seed) {
+    for (std::uint32_t seed = 1; seed <= Scaled(18); ++seed) {
         std::mt19937 random(seed);
         const views::ViewKind tab = TabFor(seed);
         const views::Target selection{views::TargetKind::kServer, seed % 5, 0};
@@ -274,12 +274,15 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
         Window window("seed " + std::to_string(seed) + "\ncluster 5\nrun until leader\n" +
                           (seed % 4 < 2 ? "" : "load 100/s for 200ms\nrun 300ms\n"),
                       tab);
+        // In Present mode, the ring has to shrink for its labels.
+        window.ui.in_present_mode = seed > 9 && seed % 3 > 0;
         std::string way;
         for (int i = 0; i < 24; ++i) {
             way += DoAtRandom(window, random) + "; ";
             if (i % 2 == 0) continue;
             session::Run& run = window.workspace.run();
             Window fresh(SavedRunText(run, session::SavedPosition::kCursor), tab);
+            fresh.ui.in_present_mode = window.ui.in_present_mode;
             if (run.document().StepToTell().size == StepSize::kInput) {
                 fresh.Do(views::StepBack{StepSize::kInput});
                 fresh.Do(views::StepForward{StepSize::kInput});
@@ -290,7 +293,7 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
             // The bars have the title of the script, the speed and Undo.
             const views::ScreenLayout& layout = window.ui.layout;
             CHECK(Difference(window.AtRest(), fresh.AtRest(), layout.top_bar.max.y,
-                             layout.playback_bar.min.y) == "");
+                             layout.caption.max.y) == "");
         }
     }
 }
