@@ -142,7 +142,7 @@ std::string RandomAction(const raft::sim::Cluster& cluster, std::mt19937& random
 std::string DoAtRandom(Window& window, std::mt19937& random) {
     const auto choice = random() % 16;
     if (choice < 5) {
-        const std::string action = RandomAction(window.workspace.run().cluster(), random);
+        std::string action = RandomAction(window.workspace.run().cluster(), random);
         window.Type(action);
         return action;
     }

@@ -245,7 +245,8 @@ void VideoTimeline::Rehearse() {
     std::optional<std::string> caption;
     std::size_t caption_frames = 0;
     // The last caption is kept, because the last image stays on screen.
-    for (std::size_t image = 0; const std::size_t frames = rehearsal.Next(ui); ++image) {
+    for (std::size_t image = 0; !rehearsal.finished_; ++image) {
+        const std::size_t frames = rehearsal.Next(ui);
         if (std::exchange(caption, ui.slide->caption) != ui.slide->caption) {
             omits_caption_.resize(image, std::cmp_less(caption_frames, FramesIn(kCaptionMin)));
             caption_frames = 0;
