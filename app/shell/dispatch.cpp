@@ -15,6 +15,7 @@
 #include "app/shell/share_link.h"
 #include "app/shell/view_input.h"
 #include "raft/base/text.h"
+#include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/types/print.h"
 #include "render/state/view.h"
@@ -23,9 +24,11 @@ namespace app::shell {
 
 namespace {
 
-// Returns whether `target` is a server that `command` singles out. A partition names them all.
+// Returns whether `target` is a server that `command` singles out. A partition names them all, and
+// a client is sent to the leader without a click on it.
 bool IsDirectedAt(const raft::sim::Command& command, const views::Target& target) {
-    if (target.kind != views::TargetKind::kServer || command.Is<raft::sim::Partition>())
+    if (target.kind != views::TargetKind::kServer ||
+        command.Is<raft::sim::Partition, raft::sim::ClientCommand, raft::sim::GetValue>())
         return false;
     const std::string line = raft::sim::Print(command);
     return std::ranges::count(raft::SplitWords(line), raft::PrintServer(views::NodeAt(target.id))) >
