@@ -60,7 +60,10 @@ void Workspace::LeaveRun() {
 void Workspace::Show(OpenRun next, Placement placement) {
     constexpr std::ptrdiff_t kScriptsMax = 9;  // Beyond it, the script on screen is replaced.
     LeaveRun();
-    next.run->document().SetSpeed(run().document().playback().speed());
+    // A lesson has no control with which the student could correct a speed.
+    next.run->document().SetSpeed(HasLessonLayout(next.run->script().kind)
+                                      ? raft::explain::Speed{}
+                                      : run().document().playback().speed());
     run().document().Pause();
     run().lesson().lesson_runner().SetRunning(false);
     const bool has_room = !IsScript(next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
