@@ -89,6 +89,13 @@ struct ScriptFigure {
     bool has_annotations = false;
 };
 
+// A paused picture shows the text of an event only at that event's time, however it was reached.
+raft::explain::Notice NoticeOf(Run& run) {
+    raft::explain::Notice notice = run.document().notice();
+    notice.is_outdated |= !run.playing() && notice.at && *notice.at < run.history().now();
+    return notice;
+}
+
 }  // namespace
 
 views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
@@ -123,7 +130,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .playing = run.playing(),
         .speed = document.playback().speed(),
         .at_end = document.at_end(),
-        .notice = document.notice(),
+        .notice = NoticeOf(run),
         .narration = run.narration(),
         .scrubber = scrubber.StateAt(run.history().position()),
         .scenarios = session::Scenarios(),

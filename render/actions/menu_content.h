@@ -61,7 +61,7 @@ inline constexpr std::array<std::pair<MenuPage, MsgId>, 3> kOptionsTabs{{
     {MenuPage::kClientOptions, _("Clients")},
 }};
 
-// Says which Raft runs. Timing and the network are not part of it.
+// Says which Raft runs, and whether messages are lost at random. Timing is not part of it.
 struct ProtocolLabel {
     raft::LocalizedText text{};        // "Figure 2", "Figure 2 + no-op, pre-vote" or "etcd 3.5.30".
     raft::LocalizedText short_text{};  // With "…" in place of a list.

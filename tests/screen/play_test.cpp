@@ -68,10 +68,11 @@ class Window {
         Do(views::Pause{});
     }
 
-    // Returns the window once it has come to rest. A notice answers the last command, and so is
-    // not a part of the picture.
+    // Returns the window once it has come to rest. The answer to the last command is not a part of
+    // the picture.
     exports::Image AtRest() {
-        workspace.run().document().MarkNoticeOutdated();
+        session::Document& document = workspace.run().document();
+        if (!document.notice().at) document.MarkNoticeOutdated();
         for (int i = 0; i < 3 || (ui.needs_another_frame && i < 50); ++i) Draw();
         CHECK_FALSE(ui.needs_another_frame);
         return renderer_.Rasterize();
@@ -298,6 +299,31 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
     }
 }
 
+TEST_CASE("paused picture: a text of the script does not outlast its moment") {
+    const std::string script =
+        "seed 5\ncluster 5\nrun until leader\nsay \"S4 leads.\"\nrun 100ms\ncrash S4\nrun 1s\n";
+    Window window(script, TabFor(0));
+    const exports::Image reached_directly = window.AtRest();
+    for (const char* const command : {"goto start", "goto end"}) window.Type(command);
+    CHECK(Difference(reached_directly, window.AtRest()) == "");
+}
+
+TEST_CASE("paused picture: Undo of a write leaves its server selected") {
+    Window window("cluster 5\ntimeout S1\nrun 100ms\n", TabFor(0));
+    const views::Target leader{views::TargetKind::kServer, 0, 0};
+    window.Do(views::Select{leader});
+    for (const char* const command : {"put x 1 to S1", "undo"}) window.Type(command);
+    CHECK(window.ui.selected_target == leader);
+}
+
+TEST_CASE("play: a lesson does not inherit the speed, because it has no control for it") {
+    Window window("cluster 5\n", TabFor(0));
+    window.Do(views::SetSpeed{raft::explain::kRealTime});
+    window.Do(views::OpenScenario{"lesson-01-leader-election"});
+    REQUIRE(HasLessonLayout(window.workspace.run().script().kind));
+    CHECK(window.workspace.run().document().playback().speed() == raft::explain::Speed{});
+}
+
 TEST_CASE("paused picture: after a what-if and Undo, the whole window is as it was") {
     for (std::uint32_t seed = 1; seed <= Scaled(18); ++seed) {
         std::mt19937 random(seed);
@@ -312,8 +338,9 @@ TEST_CASE("paused picture: after a what-if and Undo, the whole window is as it w
             window.Do(views::StepForward{i % 2 == 0 ? StepSize::kRound : StepSize::kInput});
             const std::string action = RandomAction(window.workspace.run().cluster(), random);
             // The user clicks the server of the action. Any other selection was there before.
-            const std::size_t name =
-                action.starts_with("partition") ? action.npos : action.find('S');
+            const bool names_target =
+                !action.starts_with("partition") && !action.starts_with("put");
+            const std::size_t name = names_target ? action.find('S') : action.npos;
             const bool has_server = name != action.npos;
             const views::Target server{views::TargetKind::kServer,
                                        has_server ? std::stoul(action.substr(name + 1)) - 1 : 3, 0};

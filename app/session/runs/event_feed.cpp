@@ -29,13 +29,14 @@ std::size_t MajorEventCount(const std::vector<Event>& events) {
 
 void UpdateNotice(const Event& event, raft::explain::Notice& notice) {
     if (const auto* say = std::get_if<raft::sim::SayEvent>(&event.body)) {
-        notice = {say->text, raft::explain::Tone::kPlain};
+        notice = {.text = say->text, .at = event.at};
     }
     if (const auto* violation = std::get_if<raft::sim::ViolationEvent>(&event.body)) {
-        notice = {raft::FormatText(_("{name} is violated: {detail}"),
-                                   {{"name", raft::NamesOf(violation->property)},
-                                    {"detail", violation->detail}}),
-                  raft::explain::Tone::kBad};
+        notice = {.text = raft::FormatText(_("{name} is violated: {detail}"),
+                                           {{"name", raft::NamesOf(violation->property)},
+                                            {"detail", violation->detail}}),
+                  .tone = raft::explain::Tone::kBad,
+                  .at = event.at};
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <optional>
 #include <vector>
 
 #include "raft/explain/events/translator.h"
@@ -23,6 +24,7 @@ struct Notice {
     Micros shown_duration = 0;  // For how much real time of playback it has been shown.
     // True if it may contain a file path, which must not appear in the large caption.
     bool may_contain_path = false;
+    std::optional<Micros> at{};  // The time of its event, if it is about one.
 };
 
 // One event, formatted for display.
