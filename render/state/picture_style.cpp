@@ -77,12 +77,15 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     const bool has_logs =
         ui.page == Page::kSession && (Shows(ui, ViewById("logs")) || has_logs_tab);
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
-    // A phone's logs have room for the tally of only one server.
+    // A phone's logs have room for the tally of only one server, and only if all rows still fit.
     const auto counts = [](const raft::sim::Server& server) {
         return server.up() && server.node().role() != raft::Role::kFollower;
     };
+    const float height_with_tally =
+        (1.4F * static_cast<float>(view.cluster.servers().size()) + 6.5F) * fonts.tiny;
     const bool are_logs_full =
-        is_phone && std::ranges::count_if(view.cluster.servers(), counts) > 1;
+        is_phone && (std::ranges::count_if(view.cluster.servers(), counts) > 1 ||
+                     (has_logs_tab && ui.layout.tabbed_panel.height() < height_with_tally));
     if (has_logs && !are_logs_full) style.tally_place = TallyPlace::kLogs;
     style.keeps_clients_of_earlier_pages =
         !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
