@@ -26,6 +26,7 @@ raftarium_library(render_views
     picture/ring/ring_messages.cpp
     picture/ring/ring_paint.cpp
     picture/ring/ring_scene.cpp
+    picture/logs/log_bands.cpp
     picture/logs/log_folding.cpp
     picture/logs/log_paint.cpp
     picture/logs/log_rules.cpp

@@ -177,7 +177,8 @@ std::vector<LegendRow> LogRows(const Theme& theme) {
         {kStateColumn, _("The last column shows the values that each server has applied.")},
         {kSnapshotBlock, _("A snapshot replaces the entries up to its last index with the state "
                            "that they produce.")},
-        {kFoldedEntries, _("A block such as \"×6\" stands for six older entries.")},
+        {kBand, _("A ribbed band holds the entries that have no room, in the colors of their "
+                  "terms. Click it to see one.")},
         {kReplacingEntry, _("An entry with a red corner has just replaced another one.")},
         {kProgress, _("Below a log, the dot is the leader's matchIndex for it, and the triangle "
                       "its nextIndex.")},

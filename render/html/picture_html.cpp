@@ -3,13 +3,14 @@
 // It asks `View::Shows` as the drawn views do, and takes its labels from them, so that it neither
 // gives away an answer nor lacks what a question needs.
 #include <algorithm>
+#include <set>
 
 #include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/types/print.h"
 #include "render/course/course.h"
 #include "render/html/html_page.h"
-#include "render/picture/logs/log_rules.h"
+#include "render/picture/logs/log_scene.h"
 #include "render/picture/parts/annotations.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/parts/log_row.h"
@@ -48,14 +49,18 @@ bool IsRequestedPart(const View& view, ScreenPart part) {
     return view.app_state.narration.visible_parts && view.Shows(part);
 }
 
-// Returns the range of indexes that are listed. It is empty if all logs are.
-std::pair<raft::Index, raft::Index> ListedIndexes(const View& view) {
+// Returns the indexes that are listed: all of them if they are few, and otherwise those that the
+// picture would show as cells. Empty if all logs are.
+std::set<raft::Index> ListedIndexes(const View& view) {
     raft::Index last = 0;
     for (const Server& server : view.cluster.servers())
         last = std::max(last, server.node().log().last_index());
-    return {
-        std::max(last - std::min(last, kListedIndexesMax), view.cluster.omitted_entry_count()) + 1,
-        last};
+    std::set<raft::Index> indexes = IndexesForCells(view, last, kListedIndexesMax);
+    // A snapshot fills the columns that are left.
+    for (raft::Index index = last;
+         index > view.cluster.omitted_entry_count() && indexes.size() < kListedIndexesMax; --index)
+        indexes.insert(index);
+    return indexes;
 }
 
 // Opens a table, in a region that scrolls sideways if it is too wide.
@@ -226,10 +231,10 @@ std::string LogEntryText(const View& view, const raft::Node& node, raft::Index i
 }
 
 void WriteLogTable(const View& view, HtmlWriter& html, const MsgId& caption) {
-    const auto [first, last] = ListedIndexes(view);
-    if (last < first) return html.Add("p", view.Say(_("All logs are empty.")));
+    const std::set<raft::Index> indexes = ListedIndexes(view);
+    if (indexes.empty()) return html.Add("p", view.Say(_("All logs are empty.")));
     std::vector<std::string> headings{view.Say(_("Server"))};
-    for (raft::Index index = first; index <= last; ++index)
+    for (const raft::Index index : indexes)
         headings.push_back(view.translator.Say(_("Index {n}"), {{"n", std::to_string(index)}}));
     OpenTable(html, view.Say(caption), headings);
     const auto played_server = view.app_state.narration.played_server;
@@ -237,8 +242,7 @@ void WriteLogTable(const View& view, HtmlWriter& html, const MsgId& caption) {
         const raft::Node& node = ServerAt(view.cluster, target)->node();
         if (played_server && played_server != node.id()) continue;
         std::vector<std::string> cells;
-        for (raft::Index index = first; index <= last; ++index)
-            cells.push_back(LogEntryText(view, node, index));
+        for (const raft::Index index : indexes) cells.push_back(LogEntryText(view, node, index));
         AddTableRow(html, TargetName(view, target), cells);
     }
     CloseTable(html);
@@ -489,9 +493,10 @@ std::vector<Target> VisibleTargets(const View& view, TargetKind kind) {
         }
         if (kind != TargetKind::kEntry) continue;
         const raft::Log& log = servers[slot].node().log();
-        for (raft::Index index = std::max(log.first_index(), ListedIndexes(view).first);
-             index <= log.last_index(); ++index)
-            targets.push_back({kind, slot, index});
+        for (const raft::Index index : ListedIndexes(view)) {
+            if (index >= log.first_index() && index <= log.last_index())
+                targets.push_back({kind, slot, index});
+        }
     }
     return targets;
 }

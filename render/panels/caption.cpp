@@ -414,7 +414,7 @@ std::string CaptionText(const View& view) {
 
 std::string DetailText(const View& view) {
     if (!TellsEvents(view) || CaptionIsError(view)) return {};
-    if (view.InPlay()) return view.translator.Say(*view.app_state.latest_milestone);
+    if (view.InPlay()) return view.translator.Say(view.app_state.latest_milestone->text());
     const raft::explain::StepCaption* const step = view.app_state.step;
     if (step == nullptr) return {};
     std::string sentence = view.translator.Say(step->sentence);

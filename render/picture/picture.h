@@ -12,8 +12,7 @@ namespace render::views {
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
-// Adds the logs of `view`'s cluster to `form`, as a static, full-width picture. If they do not
-// fit, it shows the entries around a safety violation, or else the newest ones.
+// Adds the logs of `view`'s cluster to `form`, as a static, full-width picture.
 void AddLogsPicture(Form& form, const View& view);
 // The same for `clusters[index]`, as one panel of a sequence. All panels have the same columns, and
 // each marks the entries that are new or lost since the one before. The panels of a frame share

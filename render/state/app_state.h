@@ -177,7 +177,7 @@ struct AppState {
     bool at_end = false;  // No further event will happen without a command.
     // The second line of the caption, which may be empty. It is set exactly during Play, which the
     // way between two pages and a video with its own pace are not. Valid for the whole frame.
-    const raft::LocalizedText* latest_milestone = nullptr;
+    const raft::explain::MilestoneLine* latest_milestone = nullptr;
     // `kInput` only while the cursor is where a small step has left it.
     raft::sim::StepSize step_size = raft::sim::StepSize::kRound;
     // The caption of the latest step, or null if there is none to tell: at the start, on a lesson's

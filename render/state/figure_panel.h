@@ -53,6 +53,7 @@ struct LogColumns {
     bool has_new_entries = false;
     bool has_lost_entries = false;
     bool has_shaded_rows = false;
+    bool has_bands = false;
     bool has_truncated_commands = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float margin_right = 0;

@@ -61,7 +61,7 @@ struct PictureStyle {
     bool keeps_clients_of_earlier_pages = true;
 
     // ---- Logs ----
-    // If set, all entries are drawn in these columns, which drawing widens. Otherwise they scroll.
+    // If set, the logs have these columns, which drawing widens. Otherwise they fill their area.
     LogColumns* shared_log_columns = nullptr;
     Color log_background{};
     Rect titled_log_area{};  // Logs in this area get a title. Elsewhere, a tab names them.

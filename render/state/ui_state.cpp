@@ -118,10 +118,10 @@ struct UiIntentHandler {
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.why_event_id.reset();
         if (select.target.kind == TargetKind::kEvent) Ask(ui, select.target.id);
-        // An entry has no menu, so its fields are the only response to a click.
-        if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("server"))) {
+        // An entry has no menu, so a click shows its fields, unless they would cover the logs.
+        if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("server")) &&
+            DockView(ui) != ViewById("logs"))
             ui.dock_view = ViewById("server");
-        }
     }
     void operator()(const AskWhy& ask) const {
         Ask(ui, ask.event_id);

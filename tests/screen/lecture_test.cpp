@@ -437,7 +437,7 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     }
     talk.workspace.FinishWork();
     talk.Wait();
-    REQUIRE(exports::PresentedPicture(talk.workspace.saved_run(), talk.ui) == nullptr);
+    REQUIRE(exports::PresentedPicture(talk.workspace.saved_run(), talk.ui) != nullptr);
     REQUIRE(talk.workspace.run().cluster().servers()[0].node().log().last_index() == 60);
     const std::vector<DrawnWord> words = ReadFrameText().words;
     for (const char* const index : {"59", "60"})

@@ -501,6 +501,9 @@ class FigureLayout {
                (HasLogs() || Has(views::ViewById("ring")));
     }
 
+    // Whether the logs that were drawn have entries without a cell.
+    [[nodiscard]] bool HasBands() const { return log_columns_.has_bands; }
+
   private:
     using Drawing = std::unique_ptr<render::DisplayList>;
 
@@ -1115,10 +1118,13 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
     FigureOptions chosen_options = options;
     ChooseContent(shots.value(), ui, chosen_options);
     bool has_grid = false;
+    bool has_bands = false;
     const auto draw = [&](std::optional<std::size_t> columns) {
         FigureLayout layout(shots.value(), ui, chosen_options, range.value());
         has_grid = !layout.HasOwnWidths();
-        return layout.Draw(columns);
+        auto drawn = layout.Draw(columns);
+        has_bands = layout.HasBands();
+        return drawn;
     };
     auto figure = draw(std::nullopt);
     if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
@@ -1131,6 +1137,7 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
     const auto columns_max = static_cast<std::size_t>(options.width_mm / kPanelWidthMinMm);
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);
+        if (has_bands) break;
         if (narrower.ok() && RoundedHeightMm(narrower.value()) <= kPageHeightMm) return narrower;
     }
     figure.value().warnings.push_back(raft::FormatText(

@@ -64,8 +64,8 @@ class Document {
     // Whether playback has reached a text of the script that is still being read.
     [[nodiscard]] bool WaitsForReader();
     // The second line of the caption, as of the last `Advance`. Meaningful only while playing.
-    [[nodiscard]] const raft::LocalizedText& latest_milestone() const {
-        return milestone_line_.text();
+    [[nodiscard]] const raft::explain::MilestoneLine& latest_milestone() const {
+        return milestone_line_;
     }
 
     // ---- Running the script. Each `...Slice` does bounded work and returns true when finished.

@@ -164,6 +164,7 @@ void MilestoneLine::Update(std::span<const Fact> past, std::optional<HiddenComma
         }
     }
     text_ = sentence_of(overwrite.value_or(*latest));
+    entries_ = EntriesNamedBy(overwrite.value_or(*latest));
     if (overwrite && step_down != nullptr) text_ = JoinSentences(sentence_of(*step_down), text_);
 }
 

@@ -82,9 +82,11 @@ class MilestoneLine {
     void Update(std::span<const Fact> past, std::optional<HiddenCommands> hidden, Micros real_time);
 
     [[nodiscard]] const LocalizedText& text() const { return text_; }  // Empty if there is none.
+    [[nodiscard]] IndexRange entries() const { return entries_; }      // Those that the text names.
 
   private:
     LocalizedText text_{};
+    IndexRange entries_{};
     EventId event_ = 0;          // Of the milestone in `text_`.
     Micros real_time_left_ = 0;  // Until another one may replace it.
 };

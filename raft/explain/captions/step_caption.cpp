@@ -547,6 +547,16 @@ LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& event
 
 }  // namespace
 
+IndexRange EntriesNamedBy(const Fact& fact) {
+    const auto only = [](Index index) { return IndexRange{index, index}; };
+    if (const auto* const rejection = fact.As<facts::AppendRejected>())
+        return only(rejection->prev_log.index);
+    if (const auto* const retry = fact.As<facts::BackedOff>()) return only(retry->next_index);
+    if (const auto* const reply = fact.As<facts::Acknowledged>()) return only(reply->match_index);
+    if (fact.last_index > 0 || fact.entries.empty()) return {fact.first_index, fact.last_index};
+    return {fact.entries.front().id.index, fact.entries.back().id.index};
+}
+
 LocalizedText StepCaption::ElapsedText() const {
     if (elapsed == 0 && heartbeat_count == 0) return {};
     // `DurationText` truncates to this resolution, and a nonzero time must not be shown as 0.
@@ -618,6 +628,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     ShortenLists(main, cluster);
     const FactText text = DescribeFact(main);
     caption.event = main.event;
+    caption.entries = EntriesNamedBy(main);
     caption.is_idle = WeightOf(main, sim) <= Weight::kLostMessage;
     if (caption.is_idle && size == StepSize::kRound && caption.heartbeat_count > 0) {
         caption.details = text.sentence;

@@ -15,6 +15,15 @@ namespace raft::explain {
 
 struct Fact;
 
+// The log indexes [`first`, `last`], or none if both are 0.
+struct IndexRange {
+    Index first = 0;
+    Index last = 0;
+};
+
+// Returns the entries that the sentence of `fact` refers to, by their commands or their indexes.
+[[nodiscard]] IndexRange EntriesNamedBy(const Fact& fact);
+
 struct StepCaption {
     // A reason is left out if the caption would then have more English words than this.
     static constexpr std::size_t kWordsMax = 30;
@@ -27,8 +36,9 @@ struct StepCaption {
     LocalizedText details{};
     // An event of the input that made the main change, or 0 if there is none.
     EventId event = 0;
-    bool is_idle = true;  // Only heartbeats, replies and lost messages have moved.
-    Micros elapsed = 0;   // Since the end of the previous step.
+    IndexRange entries{};  // Those that the main change is about.
+    bool is_idle = true;   // Only heartbeats, replies and lost messages have moved.
+    Micros elapsed = 0;    // Since the end of the previous step.
     int heartbeat_count = 0;
 
     // "+15 ms · 1 heartbeat". Empty if no time has passed and there was no heartbeat.

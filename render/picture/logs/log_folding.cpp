@@ -44,19 +44,20 @@ class LogFolder {
             NoteRanges(annotation->targets);
             NoteRanges(annotation->arrow_targets);
         }
+        NoteChanges();
     }
 
     [[nodiscard]] std::vector<LogColumn> Run(float width) {
         constexpr std::size_t kColumnsMax = 40;
         constexpr std::size_t kShortLogLength = 6;  // Such a log is folded only as a last resort.
-        std::set<Index> starts{scene_.oldest_index, scene_.last_index + 1};
+        std::set<Index> starts{scene_.row.first_index, scene_.last_index + 1};
         const Index first_key = shared_.key_indexes.empty() ? 0 : *shared_.key_indexes.begin();
         std::vector<std::pair<FoldLoss, Index>> folds;
-        for (Index index = scene_.oldest_index + 1; index <= scene_.last_index; ++index) {
+        for (Index index = scene_.row.first_index + 1; index <= scene_.last_index; ++index) {
             const FoldLoss loss = LossAt(index);
             // A long prefix before all marks is one column, the same in all panels.
             const bool is_prologue = loss == FoldLoss::kCommonCommand && index < first_key &&
-                                     first_key > scene_.oldest_index + 2 * kShortLogLength;
+                                     first_key > scene_.row.first_index + 2 * kShortLogLength;
             if (loss != FoldLoss::kNothing && !is_prologue) starts.insert(index);
             if (loss != FoldLoss::kTruth) folds.emplace_back(loss, index);
         }
@@ -69,9 +70,11 @@ class LogFolder {
         for (const auto& [loss, index] : folds) {
             if (!needed_starts.contains(index)) continue;
             const bool is_long = needed_starts.size() > kShortLogLength + 1;
-            if ((loss < FoldLoss::kKeyEntry && is_long) ||
-                (loss <= FoldLoss::kKeyEntry &&
-                 (needed_starts.size() > kColumnsMax || needed_width() > kHalfPageWidth)))
+            const bool is_wide =
+                needed_starts.size() > kColumnsMax || needed_width() > kHalfPageWidth;
+            if (scene_.row.column_count > kShortLogLength &&
+                ((loss < FoldLoss::kKeyEntry && is_long) ||
+                 (loss <= FoldLoss::kKeyEntry && is_wide)))
                 needed_starts.erase(index);
         }
         view_.report->needed_width = needed_width();
@@ -91,7 +94,7 @@ class LogFolder {
         const LogRowLayout row{.columns = columns};
         float width = columns.back().left + shared_.margin_right + shared_.bracket_width;
         for (const raft::Node* node : nodes_) {
-            const Index last = std::max(node->log().last_index(), scene_.oldest_index);
+            const Index last = std::max(node->log().last_index(), scene_.row.first_index);
             width = std::max(
                 width, ColumnLeftX(row, last + 1) + WidthOfRowLabel(view_, metrics_, node->id()));
             if (const auto next_index = NextIndexOfRepair(view_, node->id()))
@@ -119,6 +122,24 @@ class LogFolder {
                 marked_indexes_.insert(entry.index);
                 shared_.key_indexes.insert(entry.index);
             }
+        }
+    }
+
+    // A caption tells what has happened since the previous panel, also where no box marks it. So
+    // the ends of the entries that were stored or committed meanwhile count as marked too.
+    void NoteChanges() {
+        const raft::sim::Cluster* const earlier = view_.report->earlier_cluster;
+        const auto note = [&](Index before, Index now) {
+            if (before < now) marked_indexes_.insert({before + 1, now});
+        };
+        const auto last_committed = [](const raft::sim::Cluster& cluster) {
+            return cluster.simulation().safety_monitor.committed_log().last_index();
+        };
+        note(earlier != nullptr ? last_committed(*earlier) : 0, last_committed(view_.cluster));
+        for (const raft::Node* node : nodes_) {
+            if (earlier != nullptr && earlier->Has(node->id()))
+                note(earlier->server(node->id()).node().log().last_index(),
+                     node->log().last_index());
         }
     }
 

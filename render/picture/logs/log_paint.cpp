@@ -27,6 +27,7 @@ constexpr float kProgressMarkSize = 8;
 constexpr float kProgressMarkRoom = 12;  // The width for a mark before its text.
 // In font sizes.
 constexpr float kProgressTextStripMin = 0.9F;  // In a lower strip, the marks have no text.
+constexpr float kNoteWidthMin = 3;             // For a word after a log.
 constexpr float kStateRuleIndent = 0.3F;  // Of the vertical line in the column of state machines.
 
 // Points at the entries of `log` before index `end` that the page is about, or else at those that
@@ -42,11 +43,13 @@ void PointAtEntries(const View& view, Canvas& canvas, const PlacedLog& log, Inde
         return view.IsHighlighted(target_at(index)) && !view.IsSelected(target_at(index));
     };
     for (Index index = std::max(row.first_index, log.server->node().log().first_index());
-         index < end; ++index) {
+         index < end; index = NextColumn(row, index)) {
         if (is_subject(index) != at_subjects) continue;
         Rect box = CellRect(view.theme, row, index);
-        while (index + 1 < end && at_subjects && is_subject(index + 1))
-            box = Union(box, CellRect(view.theme, row, ++index));
+        while (at_subjects && NextColumn(row, index) < end && is_subject(NextColumn(row, index))) {
+            index = NextColumn(row, index);
+            box = Union(box, CellRect(view.theme, row, index));
+        }
         PointIfSubject(view, canvas, target_at(index), box.Inset(-margin),
                        row.cell_height * kEntryCornerRadius + margin);
     }
@@ -73,18 +76,33 @@ std::vector<std::string> NamesOfLostEntries(const View& view, const raft::Log& e
     return names;
 }
 
+// Says where `log` ends if no heading does, because its last entry is in a band.
+void DrawEndNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+    const LogRowLayout& row = log.row_layout;
+    const raft::Log& entries = log.server->node().log();
+    if (entries.empty() || !IsInBand(row, entries.last_index())) return;
+    const std::string text = view.translator.Say(_("ends at index {index}"),
+                                                 {{"index", std::to_string(entries.last_index())}});
+    const TextStyle style{view.theme.text_muted, scene.font_size};
+    const Vec2 at{ColumnLeftX(row, entries.last_index() + 1) + scene.font_size * 0.6F,
+                  row.top_left.y + row.cell_height / 2};
+    if (at.x + canvas.MeasureText(text, style).x <= scene.right) canvas.Text(at, text, style);
+}
+
 // Names the entries that `log` has just lost, after its last entry: "← replaced x=2". If other
 // entries lie in between, the red corner of the replacement takes the place of the arrow.
 void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
     const LogRowLayout& row = log.row_layout;
     const raft::Log& current = log.server->node().log();
     const std::vector<Index> lost = row.earlier.LostIndexes(current);
-    if (lost.empty()) return;
+    if (lost.empty()) return DrawEndNote(view, canvas, scene, log);
     const Index end = row.first_index + row.column_count;
     Vec2 at{ColumnLeftX(row, Clamp(current.last_index() + 1, row.first_index, end)) +
                 scene.font_size * 0.6F,
             row.top_left.y + row.cell_height / 2};
     const bool is_adjacent = lost.back() >= current.last_index();
+    // Without room, the red corners and the caption tell it.
+    if (scene.notes_right - at.x < scene.font_size * kNoteWidthMin) return;
     if (!is_adjacent) {
         const float size = scene.font_size * 0.6F;
         DrawReplacedMark(canvas, view.theme, at - Vec2{0, size / 2}, size);
@@ -177,7 +195,7 @@ void DrawLabeledRowHead(const View& view, Canvas& canvas, const LogScene& scene,
     const Server& server = *log.server;
     const raft::Term term = server.node().current_term();
     RowHeadStyle style = scene.head_style;
-    const Rect cell = CellRect(theme, log.row_layout, scene.oldest_index);
+    const Rect cell = CellRect(theme, log.row_layout, scene.row.first_index);
     const Rect box{{scene.left, cell.min.y}, {scene.entries_left() - style.padding, cell.max.y}};
     if (AreAllLogsEmpty(view))
         canvas.Text({cell.min.x, cell.center().y}, view.Say(_("empty")), style.term);
@@ -242,9 +260,10 @@ void DrawTrail(Canvas& canvas, const Theme& theme, const LogRowLayout& row,
     const Index last_column = row.first_index + row.column_count - 1;
     for (std::size_t i = 1; i < trail.size(); ++i) {
         if (trail[i - 1] < row.first_index || trail[i - 1] > last_column) continue;
-        const float to = ColumnLeftX(row, trail[i - 1]) + row.column_pitch / 2 + depth;
-        const float from = std::min(ColumnLeftX(row, trail[i]) + row.column_pitch / 2,
-                                    ColumnLeftX(row, last_column + 1));
+        const float to = CellRect(theme, row, trail[i - 1]).center().x + depth;
+        const float from =
+            std::min(CellRect(theme, row, trail[i]).center().x, ColumnLeftX(row, last_column + 1));
+        if (from <= to) continue;  // The steps within a band have no room.
         std::array<Vec2, 11> arc{};
         for (std::size_t k = 0; k < arc.size(); ++k) {
             const float t = static_cast<float>(k) / static_cast<float>(arc.size() - 1);
@@ -265,8 +284,9 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene
                                            (scene.right - scene.left) / kBothLabelsWidth));
     const float mark_y = row.top_left.y + row.cell_height + size * 0.5F;
     const auto x_of = [&](Index index) {
-        return Clamp(ColumnLeftX(row, index) + row.column_pitch / 2,
-                     row.top_left.x - scene.font_size * kNameGap / 2, scene.right);
+        return index < row.first_index
+                   ? row.top_left.x - scene.font_size * kNameGap / 2
+                   : std::min(CellRect(theme, row, index).center().x, scene.right);
     };
     const float match_x = x_of(progress.match_index);
     const float next_x = x_of(progress.next_index);
@@ -330,6 +350,12 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
         const float left = ColumnLeftX(row, index);
         const TextStyle style{color, scene.font_size, FontKind::kSemiBold};
         const float icon = kProgressMarkRoom * theme.scale;
+        // In a band, the two marks stand on either side of the edge between them.
+        if (IsInBand(row, index)) {
+            const float x =
+                draw == DrawMatch ? ColumnLeftX(row, index + 1) - icon / 2 : left + icon / 2;
+            return draw(canvas, theme, Vec2{x, y}, kProgressMarkSize * theme.scale);
+        }
         if (index == crossed_index)
             return draw(canvas, theme, Vec2{left + icon / 2, y}, kProgressMarkSize * theme.scale);
         for (const char* const text : {name, short_name, ""}) {
@@ -362,57 +388,41 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
 // Draws one row. Returns the result of `DrawLog`.
 std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
                        const PlacedLog& placed_log, std::optional<Index> crossed_index) {
-    const Theme& theme = view.theme;
     const LogRowLayout& row = placed_log.row_layout;
     const raft::Node& node = placed_log.server->node();
     const Index end = row.first_index + row.column_count;
     const Index after_log = Clamp(node.log().last_index() + 1, row.first_index, end);
-    const float bottom = row.top_left.y + row.cell_height;
-    // A snapshot that reaches into the columns is one block, which also covers the folded entries.
-    const bool spans_fold = scene.fold_width > 0 && node.log().base().index >= row.first_index;
-    if (scene.fold_width > 0 && !spans_fold) {
-        DrawFoldedEntries(view, canvas, node, scene.row.first_index, scene.fold_block_count,
-                          {{scene.entries_left(), row.top_left.y},
-                           {scene.row.top_left.x - theme.spacing.tight, bottom}},
-                          scene.font_size);
-    }
     (view.style.labels_in_place ? DrawLabeledRowHead : DrawRowHead)(view, canvas, scene,
                                                                     placed_log);
     AnchorRow(view, scene, placed_log);
-    // While the columns scroll, the first one is partly hidden.
-    const bool scrolling = row.top_left.x < scene.row.top_left.x;
-    if (scrolling) {
-        const float left = spans_fold ? scene.entries_left() : scene.row.top_left.x;
-        canvas.PushClip({{left, row.top_left.y - row.row_pitch},
-                         {scene.right, row.top_left.y + row.row_pitch}});
-    }
     // These pointers lie below the bar of the commitIndex, and the dot of a choice above its entry.
     PointAtEntries(view, canvas, placed_log, after_log, /*at_subjects=*/true);
-    const std::size_t truncated_count = DrawLog(
-        view, canvas, node, row,
-        spans_fold ? std::optional(scene.entries_left() + theme.spacing.hairline) : std::nullopt);
+    const std::size_t truncated_count = DrawLog(view, canvas, node, row);
     if (scene.shows_progress) DrawProgress(view, canvas, scene, placed_log, crossed_index);
     PointAtEntries(view, canvas, placed_log, after_log, /*at_subjects=*/false);
-    if (scrolling) canvas.PopClip();
     DrawLossNote(view, canvas, scene, placed_log);
     return truncated_count;
 }
 
-// Draws the slots after the end of a log.
+// Draws the slots after the end of a log, and below its entries that are still growing. They are
+// one strip if they include a band, or if a note is written on them.
 void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
                     const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
-    const Index last_index = placed_log.server->node().log().last_index();
-    // "ends at index N" or "replaced x=2" is written there instead.
-    if (last_index > 0 && last_index < row.first_index) return;
-    if (!row.earlier.LostIndexes(placed_log.server->node().log()).empty()) return;
-    for (Index index = std::max(last_index + 1, row.first_index);
-         index < row.first_index + scene.slot_count; ++index) {
-        const Rect box = CellRect(view.theme, row, index);
-        if (box.min.x < scene.row.top_left.x) continue;
-        DrawEmptySlot(canvas, view.theme, box);
+    const raft::Log& log = placed_log.server->node().log();
+    const Index end = row.first_index + scene.slot_count;
+    Index first = std::max(log.last_index() + 1, row.first_index);
+    if (row.end_lag > 0)
+        first = IndexAt(row, ColumnLeftX(row, first) - row.end_lag).value_or(first);
+    if (first >= end) return;
+    const auto draw = [&](Index from, Index to) {
+        const Rect box{{CellRect(view.theme, row, from).min.x, row.top_left.y},
+                       {CellRect(view.theme, row, to).max.x, row.top_left.y + row.cell_height}};
+        if (box.width() > 0) DrawEmptySlot(canvas, view.theme, box);
         view.ReportBackground(box);
-    }
+    };
+    if (scene.has_bands() || !row.earlier.LostIndexes(log).empty()) return draw(first, end - 1);
+    for (Index index = first; index < end; ++index) draw(index, index);
 }
 
 // Highlights the entries that have changed. Those of neighboring rows share one rim.
@@ -423,8 +433,7 @@ void HighlightLogChanges(const View& view, Canvas& canvas, const LogScene& scene
     const float radius = height * kEntryCornerRadius + margin;
     std::vector<Rect> boxes;
     for (const PlacedLog& log : scene.logs) {
-        for (const Rect& box :
-             ChangedBoxes(view, log.server->node(), log.row_layout, scene.entries_left())) {
+        for (const Rect& box : ChangedBoxes(view, log.server->node(), log.row_layout)) {
             const Rect padded = box.Inset(-margin);
             const auto above = std::ranges::find_if(boxes, [&](const Rect& other) {
                 return other.min.x == padded.min.x && other.max.x == padded.max.x &&
@@ -442,7 +451,7 @@ void HighlightLogChanges(const View& view, Canvas& canvas, const LogScene& scene
 
 // Draws what lies behind the entries: the shading of rows, the empty slots and the highlights.
 void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene) {
-    const Vec2 margin{scene.scrolls ? view.theme.spacing.tight : 0,
+    const Vec2 margin{scene.is_in_window ? view.theme.spacing.tight : 0,
                       std::min(scene.gap() * 0.4F, scene.font_size / 3)};
     for (const PlacedLog& log : scene.logs) {
         if (!log.is_shaded) continue;
@@ -644,9 +653,9 @@ void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) 
                 {theme.link_color, theme.thin_stroke});
     const float width = scene.state_width - scene.font_size;
     const float large_size = std::floor(std::min(height * 0.42F, width / 4));
-    const TextStyle style{theme.text, std::max(scene.scrolls ? large_size : 0, scene.font_size),
-                          view.style.labels_in_place ? FontKind::kRegular : FontKind::kSemiBold,
-                          Align::kCenter};
+    const TextStyle style{
+        theme.text, std::max(scene.is_in_window ? large_size : 0, scene.font_size),
+        view.style.labels_in_place ? FontKind::kRegular : FontKind::kSemiBold, Align::kCenter};
     for (const PlacedLog& log : scene.logs) {
         const std::vector<StateLine> lines =
             StateLines(canvas, *log.server, style, width, height >= 2 * style.size ? 2 : 1);
@@ -678,8 +687,8 @@ void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
         canvas.Text({scene.left, scene.title.min.y + scene.title.height() * 0.65F},
                     view.Say(_("Logs")), {theme.text, theme.font_size.body, FontKind::kSemiBold});
     }
-    DrawLogHeader(view, canvas, scene.header_row, scene.last_numbered_index, scene.header,
-                  {scene.entries_left(), scene.row.top_left.x}, scene.font_size);
+    DrawLogHeader(view, canvas, scene.row, scene.last_numbered_index, scene.header,
+                  scene.font_size);
     if (view.style.labels_in_place && view.report->shows_legend) {
         canvas.Text({scene.entries_left() - 2 * scene.head_style.padding, scene.header.center().y},
                     view.Say(_("index")),
@@ -721,7 +730,7 @@ void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, flo
                      scene.footer.center().y};
     if (scene.comparison && view.style.shows_all_checks)
         return DrawComparisonText(view, canvas, *scene.comparison, start, right, scene.font_size);
-    if (scene.scrolls)
+    if (scene.is_in_window)
         DrawLogsKey(view, canvas, start, right, scene.font_size, scene.used_marks, /*wraps=*/false);
 }
 
@@ -766,6 +775,7 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
           0);
     write(used_marks.has_bare_terms && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
+    write(used_marks.has_bands, view.translator.Say(_("ribbed band: more entries")), 0);
     write(used_marks.has_truncated_commands,
           view.translator.Say(_("commands shortened or omitted")), 0);
     if (const auto mark = write(used_marks.has_commit_mark, "commitIndex", theme.spacing.small)) {

@@ -183,13 +183,14 @@ bool IsOneOfMany(const View& view, const std::optional<LogComparison>& compariso
 
 // ---- Drawing a comparison ----
 
-// Returns the outline around `index` in `log`, or nullopt if it has scrolled out of view.
+// Returns the outline around `index` in `log`, or nullopt if that is outside the row.
 std::optional<Rect> OutlineOf(const Theme& theme, const PlacedLog& log, Index index,
                               float index_zero_width) {
     const LogRowLayout& row = log.row_layout;
-    // The entries that every server has compacted share one column.
-    if (index < row.first_index && log.server->node().log().base().index >= row.first_index)
-        index = row.first_index;
+    // An outline around a part of a snapshot would cut through its text.
+    const raft::Log& entries = log.server->node().log();
+    if (index <= entries.base().index && entries.base().index >= row.first_index)
+        return SnapshotRect(theme, row, entries).Inset(-theme.normal_stroke);
     if (index == 0 && row.first_index == 1) {
         return Rect{row.top_left - Vec2{index_zero_width * 0.8F, 0},
                     row.top_left + Vec2{-index_zero_width * 0.2F, row.cell_height}};
@@ -459,11 +460,12 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
     return logs;
 }
 
-std::optional<LogConflict> ConflictIn(const View& view, Index first, Index last) {
+std::optional<LogConflict> ConflictIn(const View& view, const LogRowLayout& row) {
     const raft::sim::Cluster& cluster = view.cluster;
     if (cluster.violations().empty() || view.IsQuestionOpen() || IsAnnotatedFigure(view))
         return std::nullopt;
-    for (Index index = first; index <= last; ++index) {
+    for (Index index = row.first_index; index < row.first_index + row.column_count;
+         index = NextColumn(row, index)) {
         // Prefer the servers that applied the entries, because the violation's text names them.
         if (auto applied = AppliedConflictAt(cluster, index)) return applied;
         LogConflict conflict{index};

@@ -62,9 +62,8 @@ struct LogConflict {
     std::set<raft::NodeId> witnesses{};  // They have the entry that the violators contradict.
 };
 
-// Returns the first column in [`first`, `last`] that still shows a reported violation, if any.
-[[nodiscard]] std::optional<LogConflict> ConflictIn(const View& view, raft::Index first,
-                                                    raft::Index last);
+// Returns the first column of `row` that still shows a reported violation, if any.
+[[nodiscard]] std::optional<LogConflict> ConflictIn(const View& view, const LogRowLayout& row);
 // Outlines the slots of `conflict` in `logs`, and joins them with a "not equal" sign.
 void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
                   std::span<const PlacedLog> logs);

@@ -1,6 +1,5 @@
 // Lays out the logs. Every medium takes the same steps, and differs only in the sizes that it
-// wants: a window fills its area and scrolls, while the panels of a figure share columns that hold
-// all entries.
+// wants: a window fills its area, while the panels of a figure share their columns.
 #include "render/picture/logs/log_scene.h"
 
 #include <algorithm>
@@ -29,13 +28,11 @@ constexpr float kNormalCellHeight = 2.5F;      // Enough for a term above a comm
 constexpr float kCellHeightMin = 1.2F;         // The least at which a term is readable.
 constexpr float kCommandPitchMin = 3.45F;      // Enough for "no-op".
 constexpr float kShortCommandPitch = 2.3F;     // Enough for "x=1".
-constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
 constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
 constexpr float kLossNoteWidth = 5.6F;         // For "replaced", above the name of an entry.
 constexpr float kFigureFooterHeight = 1.2F;    // The line below the rows of a figure.
 constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
-constexpr float kFoldedGridColumnCount = 9;    // The same for logs that do not fit.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -135,17 +132,23 @@ class LogLayouter {
 
     [[nodiscard]] std::optional<LogScene> Run() {
         ChooseContent();
+        MeasureGrowth();
         ChooseTallies();
-        if (!(style_.labels_in_place ? LayOutLabeledCells() : LayOutCells())) return std::nullopt;
+        if (!style_.labels_in_place) {
+            LayOutCells();
+        } else if (!LayOutLabeledCells()) {
+            view_.report->fit_error = _("the logs do not fit at this width; choose a wider figure");
+            return std::nullopt;
+        }
         columns_.has_bare_terms |= HasBareTerms();
+        columns_.has_bands |= scene_.has_bands();
         PlaceRows();
         PlaceHeaderAndFooter();
         return std::move(scene_);
     }
 
   private:
-    // Returns false if the logs do not fit.
-    bool LayOutCells() {
+    void LayOutCells() {
         LayOutRows();
         LayOutColumns();
         // In print, omit the commands and use low cells if not even a short command fits.
@@ -156,24 +159,18 @@ class LogLayouter {
             LayOutColumns();
             view_.report->is_crowded = true;
         }
-        return scene_.scrolls || CheckTermsFit();
     }
 
     // Like `LayOutCells`, for `PictureStyle::labels_in_place`. Each panel has its own columns.
+    // Returns false if the logs do not fit.
     bool LayOutLabeledCells() {
         constexpr Index kIndexesMax = 1'000'000;
         LogRowLayout& row = scene_.row;
-        LogColumns own;
-        MeasureLogs(view_, own);
-        for (const Slot slot : ShownSlots(view_)) {
-            if (const auto next_index = NextIndexOfRepair(view_, NodeAt(slot)))
-                own.last_index = std::max(own.last_index, *next_index);
-        }
-        MeasureAnnotations(view_, metrics_, own);
-        row.first_index = scene_.oldest_index = view_.cluster.omitted_entry_count() + 1;
+        const LogColumns own = OwnColumns();
+        row.first_index = view_.cluster.omitted_entry_count() + 1;
         scene_.last_index = std::max(own.last_index, row.first_index);
         row.column_count = scene_.last_index + 1 - row.first_index;
-        if (row.column_count > kIndexesMax) return CheckTermsFit();
+        if (row.column_count > kIndexesMax) return false;
         LayOutRows();
         row.column_pitch = kPrintedTermPitch;
         row.fonts = {.size = shows_commands_ ? scene_.font_size : 0, .shortens_command = true};
@@ -197,25 +194,35 @@ class LogLayouter {
         scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
         FoldColumns(view_, metrics_, area_.max.x, scene_);
         view_.report->labels_in_place = true;
-        if (scene_.state_left + scene_.state_width <= area_.max.x + 1) return true;
-        view_.report->fit_error = _("the logs do not fit at this width; choose a wider figure");
-        return false;
+        return scene_.state_left + scene_.state_width <= area_.max.x + 1;
+    }
+
+    // Returns the indexes that this panel of a figure needs, whatever the others show.
+    [[nodiscard]] LogColumns OwnColumns() const {
+        LogColumns own;
+        MeasureLogs(view_, own);
+        for (const Slot slot : ShownSlots(view_)) {
+            if (const auto next_index = NextIndexOfRepair(view_, NodeAt(slot)))
+                own.last_index = std::max(own.last_index, *next_index);
+        }
+        MeasureAnnotations(view_, metrics_, own);
+        return own;
     }
 
     // ---- What is shown ----
 
     void ChooseContent() {
-        scene_.scrolls = style_.shared_log_columns == nullptr;
+        scene_.is_in_window = style_.shared_log_columns == nullptr;
         scene_.is_paper_style = IsPaperStyle(view_);
-        scene_.font_size = scene_.scrolls ? style_.log_font_size : theme_.font_size.tiny;
+        scene_.font_size = scene_.is_in_window ? style_.log_font_size : theme_.font_size.tiny;
         if (!IsAnnotatedFigure(view_) && !scene_.is_paper_style)
             scene_.comparison = ComparisonInFocus(view_);
-        if (scene_.scrolls) columns_.last_index = 0;
+        if (scene_.is_in_window) columns_.last_index = 0;
         MeasureLogs(view_, columns_);
         if (scene_.comparison)
             columns_.last_index =
                 std::max(columns_.last_index, scene_.comparison->receiver_log_index);
-        if (scene_.scrolls) {
+        if (scene_.is_in_window) {
             is_about_progress_ = AsksForProgress(view_) || KeepsRoomForProgress();
             scene_.shows_progress =
                 is_about_progress_ || (view_.Shows(Part::kProgress) && style_.shows_progress);
@@ -227,9 +234,13 @@ class LogLayouter {
         shows_commands_ =
             !SettingsOf(view_).hides_commands && (!is_printed_ || columns_.label_width > 0);
         if (view_.Shows(Part::kCommitted)) scene_.committed_index = CommonCommittedIndex(view_);
-        scene_.last_index = columns_.last_index;
-        scene_.oldest_index =
-            std::min(columns_.first_index,
+        ChooseIndexes(columns_);
+    }
+
+    void ChooseIndexes(const LogColumns& columns) {
+        scene_.last_index = columns.last_index;
+        scene_.row.first_index =
+            std::min(columns.first_index,
                      std::max(scene_.last_index, view_.cluster.omitted_entry_count() + 1));
     }
 
@@ -255,7 +266,7 @@ class LogLayouter {
         const float line_height = scene_.font_size * kTallyLineHeight;
         tallies_height_ = static_cast<float>(line_count) * line_height;
         // Another page of a lesson may have tallies.
-        if (!scene_.scrolls || !(has_tallies || style_.stretches_entries)) return;
+        if (!scene_.is_in_window || !(has_tallies || style_.stretches_entries)) return;
         const float rows_height =
             static_cast<float>(columns_.row_count) * kNormalCellHeight * (1 + kRowGapMin);
         const float spare_height =
@@ -330,10 +341,8 @@ class LogLayouter {
     [[nodiscard]] bool HasConfiguration() const {
         for (const Slot slot : ShownSlots(view_)) {
             const raft::Log& log = view_.cluster.servers()[slot].node().log();
-            for (Index index = std::max(scene_.oldest_index, log.first_index());
-                 index <= log.last_index(); ++index) {
-                if (log.At(index).configuration() != nullptr) return true;
-            }
+            const Index index = view_.cluster.servers()[slot].node().configuration_index();
+            if (index >= std::max(scene_.row.first_index, log.first_index())) return true;
         }
         return false;
     }
@@ -349,11 +358,26 @@ class LogLayouter {
         });
     }
 
+    void MeasureGrowth() {
+        const Index earlier = std::exchange(motion_.last_index, scene_.last_index);
+        const auto new_count = static_cast<float>(std::max(scene_.last_index, earlier) - earlier);
+        float& average = motion_.entries_per_second;
+        average =
+            motion_.elapsed_seconds ? average * std::exp(-*motion_.elapsed_seconds) + new_count : 0;
+    }
+
+    // Returns the share of its way that a moving value has left after this frame.
+    [[nodiscard]] float RemainingShare() const {
+        constexpr float kRate = 11;  // Per second; the distance shrinks to 5% in about 0.3 s.
+        // A cell must have opened before the next entry arrives, or none could be read.
+        const float rate = std::max(kRate, 2 * motion_.entries_per_second);
+        return motion_.elapsed_seconds ? std::exp(-rate * *motion_.elapsed_seconds) : 0;
+    }
+
     // Moves `value` toward `target`, and returns it. It has arrived once it is within `tolerance`.
     float EaseToward(float& value, float target, float tolerance) const {
-        constexpr float kRate = 11;  // Per second; the distance shrinks to 5% in about 0.3 s.
-        value = target + (value - target) * std::exp(-kRate * motion_.elapsed_seconds.value_or(0));
-        if (!motion_.elapsed_seconds || std::abs(value - target) < tolerance) value = target;
+        value = std::lerp(target, value, RemainingShare());
+        if (std::abs(value - target) < tolerance) value = target;
         if (value != target) motion_.is_moving = true;
         return value;
     }
@@ -380,7 +404,8 @@ class LogLayouter {
                 scene_.progress_strip_height = labels_fit ? labeled_height : scene_.font_size;
         } else if (scene_.shows_progress) {
             // The marks also use the gap between the rows, which shrinks with the cells.
-            const bool is_cramped = scene_.scrolls && height < preferred_height * height_in_cells;
+            const bool is_cramped =
+                scene_.is_in_window && height < preferred_height * height_in_cells;
             const float row_gap = (is_cramped ? min_height : preferred_height) * kRowGapMin;
             const float marks_height = std::max(scene_.font_size * kMarkHeight - row_gap, 0.0F);
             scene_.progress_strip_height =
@@ -425,7 +450,7 @@ class LogLayouter {
         LogRowLayout& row = scene_.row;
         const float font_size = scene_.font_size;
         // The line below the rows of a slide describes a comparison.
-        const float height = scene_.scrolls
+        const float height = scene_.is_in_window
                                  ? DivideWindow()
                                  : columns_.slide_size.y -
                                        font_size * (kIndexRowHeight + kFigureFooterHeight) -
@@ -439,16 +464,16 @@ class LogLayouter {
                     style_.labels_in_place ? font_size : kPrintedStripHeight;
             row.row_pitch = row.cell_height + scene_.progress_strip_height + kPrintedRowGap;
         } else {
-            const bool has_large_entries = style_.has_large_entries || !scene_.scrolls;
+            const bool has_large_entries = style_.has_large_entries || !scene_.is_in_window;
             // The rows of a video may be lower, because nobody can scroll them.
-            const bool is_video = scene_.scrolls && !style_.shows_controls;
+            const bool is_video = scene_.is_in_window && !style_.shows_controls;
             const float min_height = font_size * kCellHeightMin * (is_video ? 0.7F : 1);
             const float preferred_height =
                 font_size * (has_large_entries ? kProjectedCellHeight : kNormalCellHeight);
             const float max_height =
-                scene_.scrolls ? Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
-                                       font_size * kProjectedCellHeight, font_size * 7)
-                               : font_size * 5;
+                scene_.is_in_window ? Clamp(area_.width() / (style_.stretches_entries ? 6.5F : 10),
+                                            font_size * kProjectedCellHeight, font_size * 7)
+                                    : font_size * 5;
             term_font_size_ = has_large_entries ? font_size * kProjectedDigitSize : 0;
             FitRows(height, min_height, preferred_height, max_height);
         }
@@ -461,7 +486,7 @@ class LogLayouter {
     // Sets the edges of the rows, for which `height` is available.
     void PlaceBody(float height) {
         const float font_size = scene_.font_size;
-        if (!scene_.scrolls) {
+        if (!scene_.is_in_window) {
             scene_.body = {{area_.min.x, std::round(area_.min.y + font_size)}, area_.max};
             scene_.left = area_.min.x + (scene_.shows_progress ? theme_.spacing.hairline : 0);
             scene_.row.top_left.y =
@@ -540,12 +565,39 @@ class LogLayouter {
         scene_.row.top_left.x = scene_.left +
                                 (scene_.is_paper_style ? 0 : scene_.font_size * kNameGap) +
                                 EaseToward(motion_.head_width, columns_.name_width, 0.3F);
-        if (!scene_.scrolls) return LayOutAllColumns();
-        LayOutScrollingColumns();
-        Scroll();
+        if (!scene_.is_in_window) return LayOutFigureColumns();
+        LayOutWindowColumns();
+        std::vector<LogColumn>& columns = scene_.row.columns;
+        const float width = std::max(scene_.right - scene_.entries_left(), columns.back().left);
+        motion_.columns = EaseColumns(motion_.columns, columns, RemainingShare(), width);
+        motion_.is_moving |= motion_.columns != columns;
+        columns = motion_.columns;
+    }
+
+    // Fills `width` with cells of at least `pitch`, and with bands if some of `count` are left
+    // over.
+    void LayOutBands(float width, float pitch, Index count) {
+        constexpr float kSlotCountMin = 4;  // For the selection, both ends of a range, and a band.
+        LogRowLayout& row = scene_.row;
+        const float slot_count = std::max(std::floor(width / pitch + 0.01F), kSlotCountMin);
+        row.column_count = count;
+        row.column_pitch = width / slot_count;
+        row.columns =
+            static_cast<float>(count) <= slot_count
+                ? EqualColumns(row.first_index, count, row.column_pitch)
+                : ColumnsWithBands(view_, row.first_index, row.first_index + count - 1,
+                                   static_cast<std::size_t>(slot_count), row.column_pitch);
     }
 
     // ---- The columns of a figure ----
+
+    // Returns the part of the `available` width that a slide does not leave to the cluster.
+    [[nodiscard]] float WidthOnSlide(float available) const {
+        const float head_width = scene_.row.top_left.x - scene_.left;
+        return is_printed_
+                   ? available
+                   : std::min(available, columns_.slide_size.x - head_width - columns_.state_width);
+    }
 
     // Returns the pitch of `count` columns of a figure in width `available`. Commands have priority
     // over the bracket of a conflict. Annotations get their space unless that crowds the terms.
@@ -572,49 +624,42 @@ class LogLayouter {
             view_.report->is_crowded |= pitch < kTermPitchPreferred;
             return std::min(pitch, wanted);
         }
-        // A slide leaves the rest of `available` to the cluster, unless the terms would have to
-        // shrink.
-        const float slide_width =
-            std::min(available, columns_.slide_size.x - (scene_.row.top_left.x - scene_.left) -
-                                    columns_.state_width);
+        // A slide takes more only if the terms would have to shrink.
+        const float slide_width = WidthOnSlide(available);
         const float min_pitch =
             std::min(columns_.full_size_column_pitch, (available - reserved_width) / count);
         return Clamp((slide_width - reserved_width) / count, min_pitch,
                      std::max({full_pitch, scene_.row.cell_height * 1.3F, min_pitch}));
     }
 
-    void LayOutAllColumns() {
+    void LayOutFigureColumns() {
         LogRowLayout& row = scene_.row;
-        row.first_index = scene_.oldest_index;
-        row.column_count = std::max(scene_.last_index, row.first_index) - row.first_index + 1;
+        const auto index_count = [&] {
+            return std::max(scene_.last_index, row.first_index) - row.first_index + 1;
+        };
+        row.column_count = index_count();
         columns_.full_size_column_pitch =
             std::max(columns_.full_size_column_pitch, PitchForTerms());
         const float available =
             area_.max.x - row.top_left.x - theme_.spacing.hairline - columns_.state_width;
         row.column_pitch = FigurePitch(available, static_cast<float>(row.column_count));
+        const TextStyle term_style{{}, theme_.font_size.small, FontKind::kSemiBold};
+        const std::string highest_term = std::to_string(view_.cluster.highest_term());
+        // If not even the terms fit, each panel chooses its own cells.
+        if (row.column_pitch < metrics_.MeasureText(highest_term, term_style).x + 4) {
+            view_.report->is_crowded = true;
+            ChooseIndexes(OwnColumns());
+            const float margin = std::max(columns_.margin_right, columns_.bracket_width);
+            LayOutBands(std::max(WidthOnSlide(available) - margin, available / 4),
+                        std::max(scene_.font_size * kCommandPitchMin, PitchForTerms()),
+                        index_count());
+        }
         row.fonts = {.size = shows_commands_ ? scene_.font_size : 0};
         const float end = ColumnLeftX(row, row.first_index + row.column_count);
         scene_.right =
             std::min(end + columns_.bracket_width + theme_.spacing.hairline, area_.max.x);
         scene_.notes_right = scene_.state_left = scene_.right;
         scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
-    }
-
-    // Reports an error and returns false if the columns are too narrow even for the terms.
-    [[nodiscard]] bool CheckTermsFit() const {
-        const LogRowLayout& row = scene_.row;
-        const float available =
-            area_.max.x - row.top_left.x - theme_.spacing.hairline - columns_.state_width;
-        const TextStyle style{{}, theme_.font_size.small, FontKind::kSemiBold};
-        const float min_pitch =
-            metrics_.MeasureText(std::to_string(view_.cluster.highest_term()), style).x + 4;
-        if (row.column_pitch >= min_pitch) return true;
-        view_.report->fit_error = raft::FormatText(
-            _("the logs need {needed} columns, but only {room} fit at this width; choose a wider "
-              "figure or an earlier time"),
-            {{"needed", row.column_count},
-             {"room", static_cast<Index>(std::max(available / min_pitch, 0.0F))}});
-        return false;
     }
 
     // ---- The columns of a window ----
@@ -625,14 +670,13 @@ class LogLayouter {
     }
 
     // Returns whether all `count` columns should be shown even at the cost of their commands.
-    // Lessons, videos and examples refer to entries that nobody would scroll to.
+    // Lessons and examples may refer to any entry, and tangled logs are about their terms.
     [[nodiscard]] bool PrefersAllColumns(float count) const {
         constexpr float kShortCountMax = 13;  // Figure 7, and a column for nextIndex.
         if (style_.stretches_entries) return true;
-        if (!style_.shows_controls) return count <= 2 * kShortCountMax;
         const bool is_example = SettingsOf(view_).given_log_length > 0 ||
                                 view_.app_state.narration.state != Narration::State::kInactive;
-        return is_example && count <= kShortCountMax;
+        return count <= kShortCountMax && (is_example || FirstConflicts(view_).size() > 1);
     }
 
     // Returns the pitch at which a term and a short command are readable.
@@ -685,79 +729,71 @@ class LogLayouter {
         return view_.cluster.violations().empty() ? 0 : 2 * scene_.font_size;
     }
 
-    // Puts the blocks that stand for folded entries at the start of the `available` width.
-    void PlaceFoldedBlocks(float available) {
-        constexpr float kWidthPerBlock = 4.5F;  // In block widths, for each folded block.
-        const float block_width = scene_.font_size * kFoldedBlockWidth;
-        const float block_count =
-            Clamp(std::floor(available / block_width / kWidthPerBlock), 1.0F, 3.0F);
-        scene_.fold_block_count = static_cast<std::size_t>(block_count);
-        scene_.fold_width = block_count * block_width + scene_.font_size;
-        scene_.row.top_left.x += scene_.fold_width;
+    // Gives each of `count` indexes a cell, within the width `available`. A grid has empty slots
+    // after them, which the margin overlaps until the logs reach it. Without a grid, the cells
+    // widen until they fill the width or are much wider than high.
+    void LayOutEqualColumns(float available, float margin_width, Index count) {
+        constexpr float kGridPitch = 1.5F;  // In cell heights.
+        LogRowLayout& row = scene_.row;
+        const float pitch = (available - margin_width) / static_cast<float>(count);
+        if (style_.stretches_entries) {
+            const float aspect_ratio = HasConfiguration()         ? 3.4F
+                                       : scene_.labels_progress() ? 2.4F
+                                                                  : 1.5F;
+            const float max_pitch =
+                std::max({row.cell_height * aspect_ratio, scene_.font_size * 6, LegiblePitch()});
+            row.column_pitch =
+                CenterColumns(std::min(pitch, max_pitch), static_cast<float>(count), margin_width);
+        } else {
+            const float usual_pitch =
+                std::max(LegiblePitch(),
+                         std::min(available / kGridColumnCount, row.cell_height * kGridPitch));
+            const float slot_count = std::max(std::floor(available / usual_pitch + 0.01F), 1.0F);
+            scene_.slot_count = std::max(static_cast<Index>(slot_count), count);
+            row.column_pitch = std::min(pitch, available / slot_count);
+        }
+        row.column_count = count;
+        row.columns =
+            EqualColumns(row.first_index, std::max(count, scene_.slot_count), row.column_pitch);
     }
 
-    // Without a grid, widens the columns until they fill the width or are much wider than high. If
-    // they do not fit, the oldest are folded.
-    void LayOutScrollingColumns() {
+    void LayOutWindowColumns() {
         // In unscaled pixels: the least pitch at which all columns are shown, and the pitch that
         // they then get before the margin gets any room.
         constexpr float kShowAllPitchMin = 15;
         constexpr float kShowAllPitch = 22;
-        constexpr float kFoldedColumnsMin = 5;  // Of a grid; they too come before the margin.
-        constexpr float kGridPitch = 1.5F;      // In cell heights.
+        constexpr float kBandSlotsMin = 5;  // They too come before the margin.
         constexpr float kHeightPerPitchMax = 1.6F;
         const bool has_grid = !style_.stretches_entries;
         LogRowLayout& row = scene_.row;
         const float font_size = scene_.font_size;
-        const auto count = static_cast<float>(std::max(LastColumn(), scene_.oldest_index) -
-                                              scene_.oldest_index + 1);
+        const Index index_count = std::max(LastColumn(), row.first_index) - row.first_index + 1;
+        const auto count = static_cast<float>(index_count);
         const float legible_pitch = LegiblePitch();
-        float available = std::max(scene_.right - row.top_left.x, 1.0F);
+        const float available = std::max(scene_.right - row.top_left.x, 1.0F);
         const bool shows_all =
             count * kShowAllPitchMin * theme_.scale <= available && PrefersAllColumns(count);
         const bool fits = count * legible_pitch <= available;
-        const float grid_width = available;
         // The margin gets the width that the columns do not need. Commands count toward that need
         // only if they nearly fit.
         const float commands_width = has_grid ? 0 : count * PitchForCommands();
         const float needed_width =
             std::max({shows_all ? count * kShowAllPitch * theme_.scale : 0,
-                      has_grid ? (fits ? count : kFoldedColumnsMin) * legible_pitch : 0,
+                      has_grid || !shows_all ? (fits ? count : kBandSlotsMin) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
-        const float margin_min = columns_.has_lost_entries ? kLossNoteWidth * font_size : 0;
+        // A page may be about the lost entries. Elsewhere their names must not move the columns.
+        const bool is_on_page = !has_grid || view_.app_state.narration.is_shown();
+        const float margin_min =
+            is_on_page && columns_.has_lost_entries ? kLossNoteWidth * font_size : 0;
         const float margin_width =
             std::max(std::min(available - needed_width, WantedMargin()), margin_min);
-        available -= margin_width;
-        // The terms of a draw-only cluster may decrease, which folding does not support.
-        if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
-            !view_.cluster.is_draw_only()) {
-            PlaceFoldedBlocks(available);
-            available = std::max(available - scene_.fold_width, 1.0F);
-        }
-        // A grid fills the width. The margin overlaps its empty slots until the logs reach them.
-        const float wanted_count = fits ? kGridColumnCount : kFoldedGridColumnCount;
-        const float usual_pitch = std::max(
-            legible_pitch,
-            has_grid ? std::min(grid_width / wanted_count, row.cell_height * kGridPitch) : 0);
-        const auto count_within = [&](float width) {
-            return std::max(std::floor(width / usual_pitch + 0.01F), 1.0F);
-        };
-        const float slots = count_within(grid_width);
-        const float columns =
-            shows_all || (has_grid && fits) ? count : std::min(count_within(available), count);
-        scene_.slot_count =
-            has_grid ? static_cast<Index>(fits ? std::max(slots, columns) : columns) : 0;
-        const float max_aspect_ratio = shows_all && !has_grid && HasConfiguration() ? 3.4F
-                                       : scene_.labels_progress()                   ? 2.4F
-                                                                                    : 1.5F;
-        const float max_pitch =
-            has_grid ? grid_width / slots
-                     : std::max({row.cell_height * max_aspect_ratio, font_size * 6, legible_pitch});
-        row.column_count = static_cast<Index>(columns);
         scene_.notes_right = scene_.right;
-        float pitch = std::min(available / columns, max_pitch);
-        if (!has_grid) pitch = CenterColumns(pitch, columns, margin_width);
-        row.column_pitch = EaseToward(motion_.column_pitch, pitch, 0.1F);
+        if (shows_all || fits) {
+            LayOutEqualColumns(available, margin_width, index_count);
+        } else {
+            LayOutBands(std::max(available - margin_width, 1.0F), legible_pitch, index_count);
+            scene_.slot_count = index_count;
+        }
         if (scene_.state_width > 0) scene_.notes_right = scene_.right;
         scene_.state_left = scene_.right;
         row.cell_height = std::min(row.cell_height, std::max(row.column_pitch * kHeightPerPitchMax,
@@ -806,52 +842,11 @@ class LogLayouter {
             Clamp(std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
         row.fonts.size = fits_beside ? BesideFontSize() : row.fonts.min_command;
         // If two lines do not fit, lower the cell until the command fits beside the term.
-        const float height = CellRect(theme_, row, row.first_index).width() -
+        const float height = CellRect(theme_, row, row.first_index + row.column_count - 1).width() -
                              kBesideWidthMin * row.fonts.size - 0.1F;
         if (row.cell_height < kStackedHeightMin * row.fonts.size &&
             height >= font_size * kCellHeightMin)
             row.cell_height = std::min(row.cell_height, height);
-    }
-
-    // Shows the newest entries, unless the user has scrolled or a comparison lies before them.
-    void Scroll() {
-        LogRowLayout& row = scene_.row;
-        const Index newest_first_index =
-            std::max(LastColumn(), scene_.oldest_index) + 1 - row.column_count;
-        const Index first_index =
-            scene_.comparison ? scene_.comparison->receiver_log_index : newest_first_index;
-        row.first_index = Clamp(motion_.scrolled_first_index.value_or(first_index),
-                                scene_.oldest_index, newest_first_index);
-        if (row.first_index == scene_.oldest_index && scene_.fold_width > 0) {
-            row.column_count = std::min(
-                row.column_count + static_cast<Index>(scene_.fold_width / row.column_pitch),
-                LastColumn() + 1 - scene_.oldest_index);
-            row.top_left.x -= std::exchange(scene_.fold_width, 0.0F);
-        }
-        const double index_delta =
-            static_cast<double>(motion_.shown_first_index) - static_cast<double>(row.first_index);
-        motion_.scroll_offset += static_cast<float>(index_delta);
-        motion_.shown_first_index = row.first_index;
-        if (std::abs(motion_.scroll_offset) > static_cast<float>(row.column_count))
-            motion_.scroll_offset = 0;
-        EaseToward(motion_.scroll_offset, 0, 0.01F);
-    }
-
-    // Returns `row` as far as it has scrolled; it may then start left of the first column. While
-    // the columns move, one that does not fit yet is left out.
-    [[nodiscard]] LogRowLayout ScrolledRow(LogRowLayout row) const {
-        if (motion_.scroll_offset != 0) {
-            const double first = std::max(
-                static_cast<double>(row.first_index) + static_cast<double>(motion_.scroll_offset),
-                1.0);
-            row.first_index = static_cast<Index>(first);
-            row.top_left.x -= static_cast<float>(first - std::floor(first)) * row.column_pitch;
-            row.column_count += 1;
-        }
-        const float fitting_columns =
-            std::max((scene_.body.max.x - row.top_left.x) / row.column_pitch, 0.0F);
-        row.column_count = std::min(row.column_count, static_cast<Index>(fitting_columns));
-        return row;
     }
 
     // ---- Rows ----
@@ -872,9 +867,19 @@ class LogLayouter {
 
     // The same panel may have been used to measure the logs at another time.
     void ForgetAnchors() const {
-        if (scene_.scrolls) return;
+        if (scene_.is_in_window) return;
         view_.report->anchors.clear();
         view_.report->background_rects.clear();
+    }
+
+    // Moves `mark` toward its place after `index`. Returns how far it still is to the left of that.
+    float EaseMark(LogMotion::Mark& mark, Index index) const {
+        mark.lag += ColumnLeftX(scene_.row, index + 1) - ColumnLeftX(scene_.row, mark.index + 1);
+        mark.index = index;
+        // What a server has lost is gone at once, so a mark glides only to the right.
+        mark.lag =
+            Clamp(mark.lag, 0.0F, ColumnLeftX(scene_.row, index + 1) - scene_.entries_left());
+        return EaseToward(mark.lag, 0, 0.3F);
     }
 
     // Stacks the rows of the shown servers by their numbers. Labeled rows are grouped by the sides
@@ -882,8 +887,8 @@ class LogLayouter {
     void PlaceRows() {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
-        LogRowLayout row = scene_.header_row =
-            scene_.scrolls ? ScrolledRow(scene_.row) : scene_.row;
+        LogRowLayout row = scene_.row;
+        motion_.rows.resize(view_.cluster.servers().size());
         const Index end = row.first_index + row.column_count;
         ForgetAnchors();
         std::vector<Slot> slots = ShownSlots(view_);
@@ -896,15 +901,17 @@ class LogLayouter {
             if (!scene_.logs.empty() && side_of(slot) != side_of(slots[scene_.logs.size() - 1]))
                 row.top_left.y += kPartitionRoom;
             row.earlier = earlier_logs[slot];
+            row.end_lag = EaseMark(motion_.rows[slot].end, server.node().log().last_index());
+            row.commit_lag = EaseMark(motion_.rows[slot].commit, server.node().commit_index());
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
             for (Index index = std::max(row.first_index, server.node().log().first_index());
-                 index < end; ++index)
-                columns_.has_skipped_entries |= server.WhySkipped(index).has_value();
-            row.top_left.y += row.row_pitch + (scene_.scrolls ? 0 : BraceRoom(log));
+                 index < end; index = NextColumn(row, index))
+                columns_.has_skipped_entries |= !IsInBand(row, index) && server.WhySkipped(index);
+            row.top_left.y += row.row_pitch + (scene_.is_in_window ? 0 : BraceRoom(log));
         }
         ForgetAnchors();
-        scene_.conflict = ConflictIn(view_, row.first_index, end - 1);
+        scene_.conflict = ConflictIn(view_, row);
     }
 
     void PlaceHeaderAndFooter() {
@@ -912,9 +919,7 @@ class LogLayouter {
         constexpr float kWantedTalliesWidth = 32;        // In font sizes.
         const float font_size = scene_.font_size;
         const Rect& body = scene_.body;
-        LogRowLayout& header = scene_.header_row;
-        header.column_count = std::max(header.column_count, scene_.slot_count);
-        if (!scene_.scrolls) {
+        if (!scene_.is_in_window) {
             scene_.last_numbered_index = scene_.last_index;
             scene_.header = {area_.min, {area_.max.x, body.min.y}};
             if (scene_.logs.empty()) return;
@@ -933,7 +938,7 @@ class LogLayouter {
             return;
         }
         scene_.last_numbered_index =
-            std::max(LastColumn(), header.first_index + scene_.slot_count - 1);
+            std::max(LastColumn(), scene_.row.first_index + scene_.slot_count - 1);
         scene_.title = {area_.min, {area_.max.x, area_.min.y + title_height_}};
         scene_.header = {{area_.min.x, body.min.y - font_size * 1.15F}, {body.max.x, body.min.y}};
         const float top = body.max.y + tallies_height_;
@@ -1032,6 +1037,7 @@ std::optional<Index> NextIndexOfRepair(const View& view, raft::NodeId follower) 
 }
 
 void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
+    if (view.report == nullptr) return;
     const LogRowLayout& row = log.row_layout;
     const Index last_index = log.server->node().log().last_index();
     const Index end = row.first_index + row.column_count;
@@ -1043,17 +1049,28 @@ void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
         {scene.left, row.top_left.y},
         {ColumnLeftX(row, Clamp(last_index + 1, end_min, end)), row.top_left.y + row.cell_height}};
     // This keeps braces below the marks.
-    if (scene.shows_progress && !scene.scrolls)
+    if (scene.shows_progress && !scene.is_in_window)
         view.ReportBackground({line.min, {scene.right, line.max.y + scene.progress_strip_height}});
     view.AnchorAt(line, log.server->id());
-    for (Index index = row.first_index; index < end; ++index) {
-        Rect box = CellRect(view.theme, row, index);
-        if (const Index base = log.server->node().log().base().index;
-            view.style.labels_in_place && index <= base)
-            box =
-                Union(CellRect(view.theme, row, row.first_index), CellRect(view.theme, row, base));
+    // Of the entries that share a rib or a column, only those that an annotation needs.
+    std::set<Index> indexes;
+    for (Index index = row.first_index; index < end; index = NextColumn(row, index))
+        indexes.insert(index);
+    for (const raft::sim::Annotation* annotation : AnnotationsOf(view)) {
+        for (const auto* targets : {&annotation->targets, &annotation->arrow_targets}) {
+            for (const auto& entry : targets->entries) {
+                if (entry.index >= row.first_index && entry.index < end)
+                    indexes.insert(entry.index);
+            }
+        }
+    }
+    const raft::Log& entries = log.server->node().log();
+    for (const Index index : indexes) {
+        const Rect box = view.style.labels_in_place && index < entries.first_index()
+                             ? SnapshotRect(view.theme, row, entries)
+                             : CellRect(view.theme, row, index);
         view.AnchorAt(box, log.server->id(), index);
-        if (!scene.scrolls) view.report->anchors.back().is_empty_slot = index > last_index;
+        if (!scene.is_in_window) view.report->anchors.back().is_empty_slot = index > last_index;
     }
 }
 

@@ -9,8 +9,10 @@
 // screen readers (`LogEntryText` and `WriteLogTable` in render/html/picture_html.cpp).
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -52,17 +54,11 @@ struct LogScene {
     Rect footer{};     // For the key or the text of a comparison; without height if there is none.
 
     // ---- Columns ----
-    // The columns and sizes of all rows once scrolling has ended; `top_left` is the first row's.
-    LogRowLayout row{};
-    LogRowLayout header_row{};     // The same columns, as far as they have scrolled.
-    raft::Index oldest_index = 1;  // The columns that the user can scroll through.
+    LogRowLayout row{};  // The columns and sizes of all rows; `top_left` is the first row's.
     raft::Index last_index = 0;
     raft::Index last_numbered_index = 0;
-    raft::Index slot_count = 0;  // The columns in which a missing entry is drawn as an empty slot.
-    // The summary of the entries before the first column; 0 and 0 if there is none.
-    float fold_width = 0;
-    std::size_t fold_block_count = 0;
-    float state_left = 0;  // The column of state machines; without width if there is none.
+    raft::Index slot_count = 0;  // The indexes at which a missing entry is drawn as an empty slot.
+    float state_left = 0;        // The column of state machines; without width if there is none.
     float state_width = 0;
 
     // ---- Rows ----
@@ -72,7 +68,7 @@ struct LogScene {
     float progress_strip_height = 0;  // Extra height below each row for matchIndex and nextIndex.
     bool shows_progress = false;      // Whether those are drawn.
     bool is_paper_style = false;  // Only names and entries, as in the figures of the Raft paper.
-    bool scrolls = false;  // Otherwise all entries are drawn, and annotations may use the slots.
+    bool is_in_window = false;  // Otherwise it is in a figure, whose annotations may use the slots.
 
     // ---- Marks ----
     std::vector<QuorumTally> tallies{};
@@ -86,41 +82,77 @@ struct LogScene {
     [[nodiscard]] float gap() const {
         return row.row_pitch - row.cell_height - progress_strip_height;
     }
-    // The x at which the entries begin, folded or not.
-    [[nodiscard]] float entries_left() const { return row.top_left.x - fold_width; }
+    [[nodiscard]] float entries_left() const { return row.top_left.x; }
+    [[nodiscard]] bool has_bands() const {
+        return std::ranges::any_of(row.columns, &LogColumn::is_band);
+    }
     // Whether each progress mark has its name and value below it.
     [[nodiscard]] bool labels_progress() const {
         return progress_strip_height >= font_size * kLabeledStripHeight;
     }
 };
 
-// The layout's state between frames: how far the columns have scrolled, and the values that are
-// animated toward their targets. A static picture needs only a default one.
+// The layout's state between frames: the values that are animated toward their targets. A static
+// picture needs only a default one.
 struct LogMotion {
+    // Something that stands after the entry at `index`, and is `lag` pixels short of that place.
+    struct Mark {
+        raft::Index index = 0;
+        float lag = 0;
+    };
+    struct Row {
+        Mark end{};
+        Mark commit{};
+    };
+
     // The real time since the previous frame. Without it, every value is at its target.
     std::optional<float> elapsed_seconds{};
     bool is_moving = false;  // Set if a value has not reached its target.
-    // Set by scrolling; otherwise the newest entries are shown.
-    std::optional<raft::Index> scrolled_first_index{};
+
+    raft::Index last_index = 0;
+    float entries_per_second = 0;  // How quickly `last_index` has lately grown, in real time.
 
     float cell_height = 0;
     float row_pitch = 0;
-    float column_pitch = 0;
     float head_width = 0;
     float left_margin = 0;
-    raft::Index shown_first_index = 1;
-    // Columns by which the view is still to the right of `shown_first_index`.
-    float scroll_offset = 0;
+    std::vector<LogColumn> columns{};
+    std::vector<Row> rows{};  // By slot.
 };
 
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
-// `PictureStyle::shared_log_columns`, extends those columns to show all entries; if they do not
+// `PictureStyle::shared_log_columns`, extends those columns. If logs with labels in place do not
 // fit, sets `FigurePanel::fit_error` and returns nullopt.
 [[nodiscard]] std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics,
                                                  const Rect& area, LogMotion& motion);
 // Chooses the columns for `PictureStyle::labels_in_place`, so that the logs, their labels and the
 // state machines end at x = `right` if possible. Sets `FigurePanel::needed_width`.
 void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene);
+
+// ---- Cells and bands ----
+
+// Returns each index at which a log begins to conflict with the most up-to-date one.
+[[nodiscard]] std::set<raft::Index> FirstConflicts(const View& view);
+// Returns the `count` indexes up to `last` that are most worth a cell, or all if there are fewer:
+// the selection, the ends of what a text or a mark refers to, `last`, the indexes at which the logs
+// differ, and then the newest.
+[[nodiscard]] std::set<raft::Index> IndexesForCells(const View& view, raft::Index last,
+                                                    std::size_t count);
+[[nodiscard]] std::vector<LogColumn> EqualColumns(raft::Index first, raft::Index count,
+                                                  float pitch);
+// Returns columns for the indexes [`first`, `last`] that fill `slot_count` times `pitch` pixels. A
+// third of that goes to bands. REQUIRES: 3 <= `slot_count` < the number of indexes.
+[[nodiscard]] std::vector<LogColumn> ColumnsWithBands(const View& view, raft::Index first,
+                                                      raft::Index last, std::size_t slot_count,
+                                                      float pitch);
+// Moves the `shown` columns toward `target`, so that `remaining_share` of the way is left, and none
+// lies beyond `width`. Returns `target` once they are close to it.
+[[nodiscard]] std::vector<LogColumn> EaseColumns(const std::vector<LogColumn>& shown,
+                                                 const std::vector<LogColumn>& target,
+                                                 float remaining_share, float width);
+
+// ---- Rows ----
+
 // Moves the rows up by `distance`, and removes those that are then outside `scene.body`.
 void ScrollRows(LogScene& scene, float distance);
 // Extends the indexes and the marks in `columns` to cover the view's logs.

@@ -1,5 +1,6 @@
-// The logs view: draws the scene of the logs, and handles scrolling, the pointer and the keyboard.
+// The logs view: draws the scene of the logs, and handles the pointer and the keyboard.
 #include <algorithm>
+#include <cmath>
 #include <optional>
 #include <string>
 #include <vector>
@@ -37,11 +38,11 @@ LogMotion& MotionOf(const View& view, const Rect& area) {
     return state.motion;
 }
 
-// The interactive parts of scrolling logs: the rows, and the buttons in the footer.
+// The interactive parts of the logs in a window: the rows, and the link in the footer.
 class LogsWindow {
   public:
-    LogsWindow(const View& view, LogScene& scene, LogMotion& motion)
-        : view_(view), style_(view.style), theme_(view.theme), scene_(scene), motion_(motion) {}
+    LogsWindow(const View& view, LogScene& scene)
+        : view_(view), style_(view.style), theme_(view.theme), scene_(scene) {}
 
     void DrawRows() {
         BeginPanel("###log-rows", scene_.body, style_.log_background, true);
@@ -49,53 +50,35 @@ class LogsWindow {
         // Without the last gap, so that rounding does not add a scrollbar.
         const float height = scene_.font_size / 2 + scene_.rows_height - 2;
         ImGui::InvisibleButton("###log-cells", {scene_.body.width(), std::max(height, 1.0F)});
-        if (ImGui::IsItemHovered()) HandlePointer(height <= scene_.body.height());
+        if (ImGui::IsItemHovered()) HandlePointer();
+        if (style_.selects_on_click) HandleSteps(height <= scene_.body.height());
         if (style_.has_all_tab_stops && style_.shows_controls) AddTabStops();
         ImguiCanvas canvas = WindowCanvas(view_);
         const bool omits_commands = PaintLogRows(view_, canvas, scene_) > 0;
+        if (hovered_rib_) canvas.FillRect(*hovered_rib_, 0, theme_.accent);
         EndPanel();
         if (omits_commands && style_.stretches_entries && !SettingsOf(view_).hides_commands)
             DrawHoveredCommand();
     }
 
-    // Draws the scroll buttons and the links at the end of the footer. Returns their left x.
-    float DrawTools(Canvas& canvas) {
-        Vec2 right{scene_.footer.max.x, scene_.footer.center().y};
-        if (!style_.shows_controls || scene_.footer.height() <= 0) return right.x;
-        const auto button = [&](const char* id, Icon icon, bool enabled) {
-            const float side = scene_.footer.height() - theme_.spacing.hairline;
-            const Rect box{right - Vec2{side, side / 2}, right + Vec2{0, side / 2}};
-            right.x -= side + theme_.spacing.tight;
-            return IconButton(view_, id, icon, box, {.enabled = enabled});
-        };
-        const auto link = [&](const char* id, const MsgId& text) {
+    // Draws the link at the end of the footer. Returns its left x.
+    float DrawProgressLink(Canvas& canvas) const {
+        Vec2 at{scene_.footer.max.x, scene_.footer.center().y};
+        if (!style_.shows_controls || scene_.footer.height() <= 0) return at.x;
+        if (style_.shows_detail_links && view_.Shows(Part::kProgress) && scene_.last_index > 0) {
+            bool& shows_progress = view_.ui.logs_show_progress;
+            const char* const text =
+                view_.Say(shows_progress ? _("Hide nextIndex") : _("Show nextIndex"));
             const TextStyle style{theme_.accent, scene_.font_size, FontKind::kSemiBold};
-            right.x -= canvas.MeasureText(view_.Say(text), style).x + theme_.spacing.small;
-            return TextLink(view_, id, view_.Say(text), right + Vec2{theme_.spacing.tight, 0},
-                            style)
-                .clicked;
-        };
-        if (MoreLeft() || MoreRight() || motion_.scrolled_first_index) {
-            if (button("###log-right", Icon::kCaretRight, MoreRight()))
-                motion_.scrolled_first_index = scene_.row.first_index + 1;
-            if (button("###log-left", Icon::kCaretLeft, MoreLeft()))
-                motion_.scrolled_first_index = scene_.row.first_index - 1;
+            at.x -= canvas.MeasureText(text, style).x + theme_.spacing.small;
+            if (TextLink(view_, "###log-progress", text, at + Vec2{theme_.spacing.tight, 0}, style)
+                    .clicked)
+                shows_progress = !shows_progress;
         }
-        if (motion_.scrolled_first_index && link("###log-newest", _("Latest", "log entries")))
-            motion_.scrolled_first_index.reset();
-        if (style_.shows_detail_links && view_.Shows(Part::kProgress) && scene_.last_index > 0 &&
-            link("###log-progress",
-                 view_.ui.logs_show_progress ? _("Hide nextIndex") : _("Show nextIndex")))
-            view_.ui.logs_show_progress = !view_.ui.logs_show_progress;
-        return right.x - theme_.spacing.tight;
+        return at.x - theme_.spacing.tight;
     }
 
   private:
-    [[nodiscard]] bool MoreLeft() const { return scene_.row.first_index > scene_.oldest_index; }
-    [[nodiscard]] bool MoreRight() const {
-        return scene_.row.first_index + scene_.row.column_count <= scene_.last_index;
-    }
-
     // Shows only the command, because an entry's usual tooltip could give an answer away.
     void DrawHoveredCommand() const {
         const Target& target = view_.ui.hovered_target;
@@ -128,9 +111,8 @@ class LogsWindow {
                 ActivateRowHead(slot, row_header.max);
             const raft::Log& log = placed_log.server->node().log();
             for (Index index = std::max(row.first_index, log.first_index());
-                 view_.AsksFor(TargetKind::kEntry) && index <= log.last_index() &&
-                 index < row.first_index + row.column_count;
-                 ++index) {
+                 view_.AsksFor(TargetKind::kEntry) && index <= log.last_index();
+                 index = NextColumn(row, index)) {
                 const std::string id = "###entry-" + number + "-" + std::to_string(index);
                 if (AddTabStop(id.c_str(), CellRect(theme_, row, index)).activated)
                     view_.PostIntent(Select{{TargetKind::kEntry, slot, index}});
@@ -138,17 +120,54 @@ class LogsWindow {
         }
     }
 
-    void HandlePointer(bool rows_fit) {
-        // The horizontal or shifted wheel scrolls the indices; so does the plain wheel if all rows
-        // fit.
-        const ImGuiIO& io = ImGui::GetIO();
-        float wheel_delta = io.MouseWheelH;
-        if (rows_fit || io.KeyShift) wheel_delta += io.MouseWheel;
-        if (wheel_delta > 0 && MoreLeft())
-            motion_.scrolled_first_index = scene_.row.first_index - 1;
-        if (wheel_delta < 0 && MoreRight())
-            motion_.scrolled_first_index = scene_.row.first_index + 1;
+    // Selects the entry that is `distance` indexes after the selected one, or the nearest in its
+    // log.
+    void MoveSelection(int distance) const {
+        Target target = view_.ui.selected_target;
+        if (target.kind != TargetKind::kEntry || !view_.cluster.Has(NodeAt(target.id))) return;
+        const raft::Log& log = view_.cluster.servers()[target.id].node().log();
+        if (log.empty()) return;
+        const auto index = static_cast<std::int64_t>(target.secondary_id) + distance;
+        target.secondary_id = Clamp(static_cast<Index>(std::max<std::int64_t>(index, 0)),
+                                    log.first_index(), log.last_index());
+        view_.PostIntent(Select{target});
+    }
 
+    // An entry in a band is too narrow to aim at, so a drag, the wheel and the arrow keys move the
+    // selection. The plain wheel scrolls the rows instead, unless they all fit.
+    void HandleSteps(bool rows_fit) const {
+        const ImGuiIO& io = ImGui::GetIO();
+        int steps = 0;
+        if (ImGui::IsItemActive() && !ImGui::IsItemActivated()) {
+            const auto step_at = [&](float x) {
+                const float step_width = scene_.row.column_pitch / 2;
+                return static_cast<int>(std::round((x - io.MouseClickedPos[0].x) / step_width));
+            };
+            steps = step_at(io.MousePos.x) - step_at(io.MousePosPrev.x);
+        } else if (ImGui::IsItemHovered()) {
+            const float wheel = io.MouseWheelH + (rows_fit || io.KeyShift ? io.MouseWheel : 0);
+            steps = int{wheel < 0} - int{wheel > 0};
+        }
+        if (scene_.has_bands() && style_.shows_controls) {
+            const FocusResult focus = AddTabStop("###log-entries", scene_.body);
+            if (focus.focused) steps += TakeArrowStep();
+            if (steps != 0 && focus.focused && view_.ui.selected_target.kind != TargetKind::kEntry)
+                return SelectLastEntry();
+        }
+        if (steps != 0) MoveSelection(steps);
+    }
+
+    // Selects it in the log of the selected server, or else in the most up-to-date one.
+    void SelectLastEntry() const {
+        const auto log_end = [](const raft::sim::Server& one) { return one.node().log().last(); };
+        const raft::sim::Server* server = ServerAt(view_.cluster, view_.ui.selected_target);
+        if (server == nullptr)
+            server = &*std::ranges::max_element(view_.cluster.servers(), {}, log_end);
+        view_.PostIntent(Select{
+            {TargetKind::kEntry, SlotOf(view_.cluster, server->id()), log_end(*server).index}});
+    }
+
+    void HandlePointer() {
         const Vec2 p = FromImgui(ImGui::GetMousePos());
         const auto placed_log = std::ranges::find_if(scene_.logs, [&](const PlacedLog& log) {
             return p.y >= log.row_layout.top_left.y &&
@@ -158,20 +177,20 @@ class LogsWindow {
         const raft::NodeId id = placed_log->server->id();
         const Slot slot = SlotOf(view_.cluster, id);
         const bool clicked = ImGui::IsItemClicked();
-        const float column = (p.x - scene_.row.top_left.x) / scene_.row.column_pitch;
         if (p.x < scene_.entries_left() && clicked) ActivateRowHead(slot, p);
-        // A click on the folded entries shows the latest of them.
-        if (p.x >= scene_.entries_left() && column < 0 && clicked) {
-            motion_.scrolled_first_index =
-                scene_.row.first_index - std::min(scene_.row.first_index, scene_.row.column_count);
-        }
-        if (column < 0 || column >= static_cast<float>(scene_.row.column_count)) return;
-        const Index index = scene_.row.first_index + static_cast<Index>(column);
+        const LogRowLayout& row = placed_log->row_layout;
+        const Index index = IndexAt(row, p.x).value_or(0);
+        // During a drag, the entry below the pointer is not the one that the user is looking at.
+        if (index == 0 || ImGui::IsMouseDragging(ImGuiMouseButton_Left)) return;
         const raft::Log& log = placed_log->server->node().log();
         if (index >= log.first_index() && index <= log.last_index() &&
             !raft::sim::IsHole(log.At(index))) {
             view_.ui.hovered_target = {TargetKind::kEntry, slot, index};
             if (clicked) view_.PostIntent(Select{view_.ui.hovered_target});
+            if (IsInBand(row, index)) {
+                const Vec2 top{CellRect(theme_, row, index).center().x, row.top_left.y};
+                hovered_rib_ = Rect{top, top + Vec2{0, row.cell_height}}.Inset(-theme_.thin_stroke);
+            }
         }
         // A click on an uncommitted entry or an empty cell asks "why not?".
         using Kind = raft::sim::Goal::Kind;
@@ -185,7 +204,7 @@ class LogsWindow {
     const PictureStyle& style_;
     const Theme& theme_;
     LogScene& scene_;
-    LogMotion& motion_;
+    std::optional<Rect> hovered_rib_{};  // The mark on the entry of a band that is pointed at.
 };
 
 void DrawScene(const View& view, const Rect& area) {
@@ -196,25 +215,21 @@ void DrawScene(const View& view, const Rect& area) {
     if (!scene) return;
     if (motion.is_moving) view.ui.needs_another_frame = true;
     PaintLogHeader(view, canvas, *scene);
-    if (!scene->scrolls) {
+    if (!scene->is_in_window) {
         const std::size_t truncated_count = PaintLogRows(view, canvas, *scene);
         if (!SettingsOf(view).hides_commands) view.report->omitted_command_count = truncated_count;
         return PaintLogFooter(view, canvas, *scene, scene->footer.max.x);
     }
-    LogsWindow window(view, *scene, motion);
+    LogsWindow window(view, *scene);
     window.DrawRows();
     // Annotations may also use the margins above and below the rows.
     if (FigurePanel* const panel = view.report; panel != nullptr && panel->bounds)
         panel->bounds = Union(*panel->bounds, area);
-    PaintLogFooter(view, canvas, *scene, window.DrawTools(canvas));
+    PaintLogFooter(view, canvas, *scene, window.DrawProgressLink(canvas));
 }
 
 void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
-    LogColumns columns;
-    MeasureLogs(view, columns);
     LogMotion still;
-    if (const auto conflict = ConflictIn(view, columns.first_index, columns.last_index))
-        still.scrolled_first_index = conflict->index - 1;
     std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
     if (!scene) return;
     scene->comparison.reset();  // This picture is not about the event in focus.
@@ -299,15 +314,11 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
             for (std::size_t i = 0; i < clusters.size(); ++i)
                 (void)LogSceneOf(view_of(i), canvas, area, motion);
         }
-        View still = view_of(index);
+        const View still = view_of(index);
         if (const std::optional<LogScene> scene = LogSceneOf(still, canvas, area, motion)) {
             PaintLogHeader(still, canvas, *scene);
             PaintLogRows(still, canvas, *scene);
-            return;
         }
-        still.style.shared_log_columns = nullptr;
-        still.style.log_font_size = view.theme.font_size.tiny;
-        DrawStillLogs(still, canvas, area);
     };
     const auto row_count = static_cast<float>(clusters[index].servers().size());
     form.NewLine();

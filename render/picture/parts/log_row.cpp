@@ -2,6 +2,7 @@
 #include "render/picture/parts/log_row.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <vector>
 
@@ -17,6 +18,7 @@ namespace {
 using raft::Index;
 
 constexpr float kShortenedTextMargin = 3;  // Pixels that a shortened command or state leaves free.
+constexpr float kBandHeight = 0.56F;       // Divided by the height of a cell.
 
 // What a cell says about its command.
 struct CommandText {
@@ -149,16 +151,14 @@ bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
     return index > other.last_index() || AreDifferent(log.At(index), other.At(index));
 }
 
-// Draws the entries that a snapshot replaced as one block, from x = `left`.
+// Draws the entries that a snapshot replaced as one block.
 void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
-                       const LogRowLayout& layout, float left) {
+                       const LogRowLayout& layout) {
     const Theme& theme = view.theme;
     SnapshotBlock block = BlockOf(view, node.log().base());
-    block.items = SnapshotItems(view, node);
-    Rect box =
-        CellRect(theme, layout,
-                 std::min(node.log().base().index, layout.first_index + layout.column_count - 1));
-    box.min.x = left;
+    // No heading gives the end of a snapshot in a band, so its own text must have room for that.
+    if (!IsInBand(layout, block.last_included.index)) block.items = SnapshotItems(view, node);
+    const Rect box = SnapshotRect(theme, layout, node.log());
     if (view.style.labels_in_place) {
         // The indexes above the block give its extent.
         EntryCell cell{.term = block.last_included.term,
@@ -206,68 +206,104 @@ bool HasSlotChanged(const View& view, const raft::Node& node, const raft::Node& 
            (!HidesCommitment(view) && has_passed(earlier.commit_index(), node.commit_index()));
 }
 
-// Draws the bar of a commitIndex on the right edge of `slot`.
-void DrawCommitIndex(const View& view, Canvas& canvas, const Rect& slot) {
+// Draws the bar of the commitIndex `index`.
+void DrawCommitIndex(const View& view, Canvas& canvas, const LogRowLayout& layout, Index index) {
     const Theme& theme = view.theme;
+    const Vec2 top{ColumnLeftX(layout, index + 1) - layout.commit_lag, layout.top_left.y};
     const Vec2 overhang{
-        Clamp(slot.width() * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F),
+        Clamp(layout.column_pitch * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F),
         theme.normal_stroke};
-    canvas.FillRect({Vec2{slot.max.x, slot.min.y} - overhang, slot.max + overhang}, overhang.x,
+    canvas.FillRect({top - overhang, top + Vec2{0, layout.cell_height} + overhang}, overhang.x,
                     theme.text);
     NoteShown(view, LegendMark::kCommitIndex);
 }
 
-// Like `Log::FirstIndexOfTermAt`, but a binary search, because it runs in every frame.
-Index StartOfTermAt(const raft::Log& log, Index last) {
-    const raft::Term term = log.At(last).term;
-    Index first = log.first_index();
-    while (first < last) {
-        const Index middle = first + (last - first) / 2;
-        if (log.At(middle).term < term) {
-            first = middle + 1;
-        } else {
-            last = middle;
-        }
-    }
-    return first;
+// Returns the space on each side of a cell.
+float CellGap(const Theme& theme, const LogRowLayout& layout) {
+    return Clamp(layout.column_pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
 }
 
-// Draws the entries `first` to `last` of `node` as one block.
-void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, Index first,
-                     Index last, const Rect& box, float font_size) {
+// Returns the opacity of the text of a cell that is open by this much. It fades early, so that the
+// texts of neighbors never meet.
+float TextOpacity(float openness) {
+    return Clamp(2.5F * openness - 1.5F, 0.0F, 1.0F);
+}
+
+// Returns the index after the band that holds `index`, or `limit` if that is lower.
+Index EndOfBand(const LogRowLayout& layout, Index index, Index limit) {
+    const LogColumn* column = &ColumnHolding(layout.columns, index);
+    while (column->is_band()) ++column;
+    return std::min(column->first_index, limit);
+}
+
+// Draws the entries [`first`, `end`) of a band, as far as x = `right`. A rib has the color of the
+// term of its first entry. REQUIRES: the commitIndex does not lie between two of them.
+void DrawBand(const View& view, Canvas& canvas, const raft::Node& node, const LogRowLayout& layout,
+              std::pair<Index, Index> indexes, float right) {
+    const auto [first, end] = indexes;
     const Theme& theme = view.theme;
-    const raft::Log& log = node.log();
-    const bool is_compacted = first < log.first_index();
-    const raft::Term last_term = log.TermAt(last).value_or(log.base().term);
-    const bool has_one_term = !is_compacted && log.At(first).term == last_term;
-    const EntryCell look{.term = has_one_term ? ColorTermOf(view, last_term) : 0,
-                         .is_known_committed = last <= node.commit_index(),
-                         .has_outline = !HidesCommitment(view)};
-    DrawCellShape(canvas, theme, look, box);
-    NoteShown(view, LegendMark::kFoldedEntries);
-    const std::string terms = (has_one_term ? "" : "≤") + std::to_string(last_term);
-    // A count would read as a number of snapshots.
-    const bool is_snapshot = last <= log.base().index;
-    const std::string count =
-        is_snapshot ? "≤" + std::to_string(last) : "×" + std::to_string(last - first + 1);
-    TextStyle style{theme.text_on_term, std::min(font_size, box.height()), FontKind::kRegular,
-                    Align::kCenter};
-    // Omit the text of a narrow block; `DrawLog` writes where a short log ends.
-    if (canvas.MeasureText(count, style).x > box.width()) return;
-    if (box.height() < 2 * font_size) {
-        const std::string line = is_snapshot ? view.Say(_("snapshot")) : "t" + terms + " " + count;
-        const bool fits = canvas.MeasureText(line, style).x <= box.width();
-        return canvas.Text(box.center(), fits ? line : count, style);
+    Rect box = CellRect(theme, layout, first);
+    box.max.x = std::min(ColumnLeftX(layout, end), right);
+    if (box.width() <= 0) return;
+    const auto hue_at = [&](Index index) -> const TermHue& {
+        return theme.Term(HueOf(ColorTermOf(view, node.log().At(index).term)));
+    };
+    Rect rib = box;
+    for (Index index = first; index < end && rib.min.x < box.max.x; rib.min.x = rib.max.x) {
+        const TermHue& hue = hue_at(index);
+        index = NextColumn(layout, index);
+        rib.max.x = index < end
+                        ? Clamp(std::round(ColumnLeftX(layout, index)), rib.min.x, box.max.x)
+                        : box.max.x;
+        canvas.FillRect(rib, 0, hue.fill);
+        if (rib.min.x > box.min.x)
+            canvas.FillRect({rib.min, {rib.min.x + 1, rib.max.y}}, 0, hue.outline.WithAlpha(0.45F));
     }
-    const Vec2 half_line{0, font_size / 2};
-    canvas.Text(box.center() + half_line, count, style);
-    style.font = FontKind::kSemiBold;
-    const std::string title = is_snapshot
-                                  ? view.Say(_("snapshot"))
-                                  : view.translator.Say(_("term {term}"), {{"term", terms}});
-    const bool fits = canvas.MeasureText(title, style).x <= box.width() - theme.spacing.hairline;
-    DrawEllipsized(canvas, box.center() - half_line, fits ? title : "t" + terms, style,
-                   box.width());
+    NoteShown(view, LegendMark::kBand);
+    if (HidesCommitment(view)) return;
+    const bool has_one_term = node.log().At(first).term == node.log().At(end - 1).term;
+    const float dash = IsDashed(view, node, first) ? 3.4F * theme.thin_stroke : 0;
+    canvas.StrokeRect(box, 0,
+                      {has_one_term ? hue_at(first).outline : theme.no_term_hue.outline,
+                       theme.thin_stroke, dash, dash * 0.75F});
+}
+
+// Draws an entry whose `box` is growing or shrinking. Its text keeps the size that it has at rest.
+void DrawMovingEntry(Canvas& canvas, const Theme& theme, EntryCell cell, const LogRowLayout& layout,
+                     const Rect& box, float openness) {
+    cell.has_outline &= box.width() > 2 * theme.thick_stroke;  // It would look like a commitIndex.
+    DrawCellShape(canvas, theme, cell, box);
+    const Vec2 half{layout.column_pitch / 2 - CellGap(theme, layout), layout.cell_height / 2};
+    const float opacity = TextOpacity(std::min(openness, box.width() / (2 * half.x)));
+    if (opacity == 0) return;
+    Theme faded = theme;
+    faded.text_on_term = theme.text_on_term.WithAlpha(opacity);
+    canvas.PushClip(box);
+    DrawCellText(canvas, faded, cell, {box.center() - half, box.center() + half}, layout.fonts);
+    canvas.PopClip();
+}
+
+// Draws the entry at `index` in its cell, as far as x = `right`. Returns false if its command is
+// shortened or omitted.
+bool DrawEntryInLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout, Index index, float right) {
+    const Theme& theme = view.theme;
+    const EntryCell cell = CellOf(view, node, index);
+    NoteMarksOfEntry(view, cell);
+    Rect box = CellRect(theme, layout, index);
+    const float openness =
+        layout.columns.empty() ? 1 : ColumnHolding(layout.columns, index).openness;
+    if (openness < 1 || (layout.end_lag > 0 && right < ColumnLeftX(layout, index + 1))) {
+        box.max.x = std::min(box.max.x, right - CellGap(theme, layout) * openness);
+        if (box.width() > 0) DrawMovingEntry(canvas, theme, cell, layout, box, openness);
+        return true;
+    }
+    const bool has_command = DrawEntry(canvas, theme, cell, box, layout.fonts);
+    if (layout.earlier.IsLost(node.log(), index)) {
+        DrawReplacedMark(canvas, theme, box.min, std::min(box.width(), box.height()) * 0.28F);
+        NoteShown(view, LegendMark::kReplacingEntry);
+    }
+    return has_command;
 }
 
 // Draws the entries `first` to `last`, which share a column, as one cell with their terms.
@@ -278,12 +314,6 @@ void DrawSharedCell(Canvas& canvas, const Theme& theme, const raft::Entry& first
     DrawCellShape(canvas, theme, cell, box);
     DrawStacked(canvas, theme, cell, RangeText(first.term, last.term), box,
                 {.size = theme.font_size.tiny, .shortens_command = true});
-}
-
-// Returns the column that holds `index`, or the nearest. REQUIRES: `layout.columns` is not empty.
-const LogColumn& ColumnHolding(const LogRowLayout& layout, Index index) {
-    const auto next = std::ranges::upper_bound(layout.columns, index, {}, &LogColumn::first_index);
-    return next == layout.columns.begin() ? *next : *(next - 1);
 }
 
 }  // namespace
@@ -346,10 +376,11 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
                   float font_size) {
     constexpr float kTwoLinesHeightMin = 2.1F;  // In font sizes.
     const raft::EntryId last = block.last_included;
-    DrawCellShape(canvas, theme, {.term = last.term, .is_known_committed = true}, box);
+    canvas.FillRect(box, std::min(box.width(), box.height()) * kEntryCornerRadius,
+                    theme.text_muted);
     // Writes the first of `texts` that fits, and returns whether there was one.
     const auto write = [&](const std::vector<std::string>& texts, float y, FontKind font) {
-        const TextStyle style{theme.text_on_term, std::min(font_size, box.height()), font,
+        const TextStyle style{theme.panel_fill, std::min(font_size, box.height()), font,
                               Align::kCenter};
         const auto text = std::ranges::find_if(texts, [&](const std::string& candidate) {
             return canvas.MeasureText(candidate, style).x + theme.spacing.tight <= box.width();
@@ -414,24 +445,75 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
     layout.fonts = {.size = theme.font_size.tiny};
 }
 
+const LogColumn& ColumnHolding(const std::vector<LogColumn>& columns, Index index) {
+    const auto next = std::ranges::upper_bound(columns, index, {}, &LogColumn::first_index);
+    return next == columns.begin() ? *next : *(next - 1);
+}
+
+float OffsetIn(const std::vector<LogColumn>& columns, Index index) {
+    const LogColumn& column = ColumnHolding(columns, index);
+    if (!column.is_band() || index < column.first_index) return column.left;
+    const Index length = std::next(&column)->first_index - column.first_index;
+    return std::lerp(column.left, column.right,
+                     static_cast<float>(index - column.first_index) / static_cast<float>(length));
+}
+
 float ColumnLeftX(const LogRowLayout& layout, Index index) {
-    if (!layout.columns.empty()) return layout.top_left.x + ColumnHolding(layout, index).left;
+    if (!layout.columns.empty()) return layout.top_left.x + OffsetIn(layout.columns, index);
     const auto column = static_cast<double>(index) - static_cast<double>(layout.first_index);
     return layout.top_left.x + static_cast<float>(column) * layout.column_pitch;
 }
 
 Rect CellRect(const Theme& theme, const LogRowLayout& layout, Index index) {
-    const float gap = Clamp(layout.column_pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
     const float left = ColumnLeftX(layout, index);
-    const float right = layout.columns.empty()
-                            ? left + layout.column_pitch
-                            : layout.top_left.x + ColumnHolding(layout, index).right;
-    return {{left + gap, layout.top_left.y}, {right - gap, layout.top_left.y + layout.cell_height}};
+    Rect box{{left, layout.top_left.y},
+             {left + layout.column_pitch, layout.top_left.y + layout.cell_height}};
+    float openness = 1;
+    if (!layout.columns.empty()) {
+        const LogColumn& column = ColumnHolding(layout.columns, index);
+        openness = column.openness;
+        box.max.x =
+            column.is_band() ? ColumnLeftX(layout, index + 1) : layout.top_left.x + column.right;
+    }
+    const Vec2 inset{CellGap(theme, layout) * openness,
+                     layout.cell_height * (1 - kBandHeight) / 2 * (1 - openness)};
+    return {box.min + inset, box.max - inset};
+}
+
+std::optional<Index> IndexAt(const LogRowLayout& layout, float x) {
+    const float offset = x - layout.top_left.x;
+    const auto next = std::ranges::upper_bound(layout.columns, offset, {}, &LogColumn::left);
+    if (next == layout.columns.begin() || next == layout.columns.end()) return std::nullopt;
+    const LogColumn& column = *(next - 1);
+    const auto length = static_cast<float>(next->first_index - column.first_index);
+    const float share = (offset - column.left) / (next->left - column.left);
+    return std::min(column.first_index + static_cast<Index>(share * length), next->first_index - 1);
+}
+
+bool IsInBand(const LogRowLayout& layout, Index index) {
+    return !layout.columns.empty() && ColumnHolding(layout.columns, index).is_band();
 }
 
 Index NextColumn(const LogRowLayout& layout, Index index) {
+    constexpr float kRibPitchMin = 0.075F;  // Divided by the pitch of the cells.
     const auto next = std::ranges::upper_bound(layout.columns, index, {}, &LogColumn::first_index);
-    return next == layout.columns.end() ? index + 1 : next->first_index;
+    if (next == layout.columns.end()) return index + 1;
+    if (next == layout.columns.begin() || !(next - 1)->is_band()) return next->first_index;
+    // Ribs begin at the multiples of a power of two, so that they move with their entries.
+    const LogColumn& band = *(next - 1);
+    const float entries_per_pixel = static_cast<float>(next->first_index - band.first_index) /
+                                    std::max(band.right - band.left, 1.0F);
+    const Index stride = std::bit_ceil(
+        static_cast<Index>(std::ceil(entries_per_pixel * kRibPitchMin * layout.column_pitch)));
+    return std::min(((index - 1) / stride + 1) * stride + 1, next->first_index);
+}
+
+Rect SnapshotRect(const Theme& theme, const LogRowLayout& layout, const raft::Log& log) {
+    const Index last = std::min(log.base().index, layout.first_index + layout.column_count - 1);
+    const float left = layout.top_left.x + CellGap(theme, layout);
+    // In a band, a short snapshot could be narrower than the gaps.
+    const float right = std::max(CellRect(theme, layout, last).max.x, left + theme.thick_stroke);
+    return {{left, layout.top_left.y}, {right, layout.top_left.y + layout.cell_height}};
 }
 
 std::string RangeText(std::uint64_t first, std::uint64_t last) {
@@ -439,147 +521,98 @@ std::string RangeText(std::uint64_t first, std::uint64_t last) {
 }
 
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout, std::optional<float> snapshot_left) {
+                    const LogRowLayout& layout) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
-    const Index end = layout.first_index + layout.column_count;
+    const Index row_end = layout.first_index + layout.column_count;
     if (layout.column_count == 0) return 0;
-    if (log.base().index >= layout.first_index)
-        DrawSnapshotInLog(
-            view, canvas, node, layout,
-            snapshot_left.value_or(CellRect(theme, layout, layout.first_index).min.x));
-    // Otherwise a log that has scrolled out of view would look empty.
-    if (log.last_index() > 0 && log.last_index() < layout.first_index) {
-        const Vec2 at = layout.top_left + Vec2{theme.spacing.small, layout.cell_height / 2};
-        DrawEllipsized(
-            canvas, at,
-            view.translator.Say(_("ends at index {index}"),
-                                {{"index", std::to_string(log.last_index())}}),
-            {theme.text_muted,
-             std::min(std::max(layout.fonts.size, theme.font_size.small), layout.cell_height)},
-            ColumnLeftX(layout, end) - at.x);
-    }
+    if (log.base().index >= layout.first_index) DrawSnapshotInLog(view, canvas, node, layout);
     std::size_t truncated_count = 0;
-    const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(layout.first_index, log.first_index()); index <= last;
-         index = NextColumn(layout, index)) {
-        const Rect box = CellRect(theme, layout, index);
-        if (raft::sim::IsHole(log.At(index))) continue;
-        if (const Index next = NextColumn(layout, index); next > index + 1) {
-            DrawSharedCell(canvas, theme, log.At(index), log.At(next - 1), box);
-            continue;
-        }
-        const EntryCell cell = CellOf(view, node, index);
-        if (!DrawEntry(canvas, theme, cell, box, layout.fonts)) ++truncated_count;
-        if (layout.earlier.IsLost(log, index)) {
-            DrawReplacedMark(canvas, theme, box.min, std::min(box.width(), box.height()) * 0.28F);
-            NoteShown(view, LegendMark::kReplacingEntry);
-        }
-        NoteMarksOfEntry(view, cell);
-    }
+    const Index end = std::min(row_end, log.last_index() + 1);
+    const float right = ColumnLeftX(layout, end) - layout.end_lag;
     const Index commit = view.Shows(raft::sim::ScreenPart::kCommit) ? node.commit_index() : 0;
-    if (!view.style.labels_in_place && commit > 0 && commit + 1 >= layout.first_index &&
-        commit < end) {
-        const Vec2 corner{ColumnLeftX(layout, commit + 1), layout.top_left.y};
-        DrawCommitIndex(
-            view, canvas,
-            {corner - Vec2{layout.column_pitch, 0}, corner + Vec2{0, layout.cell_height}});
+    for (Index index = std::max(layout.first_index, log.first_index()); index < end;) {
+        Index next = NextColumn(layout, index);
+        if (IsInBand(layout, index)) {
+            // A band ends at the commitIndex, so that its outline is true of all its entries.
+            next = EndOfBand(layout, index, index <= commit ? std::min(commit + 1, end) : end);
+            DrawBand(view, canvas, node, layout, {index, next}, right);
+        } else if (raft::sim::IsHole(log.At(index))) {
+            // An imported trace does not show this entry.
+        } else if (next > index + 1) {
+            DrawSharedCell(canvas, theme, log.At(index), log.At(next - 1),
+                           CellRect(theme, layout, index));
+        } else if (!DrawEntryInLog(view, canvas, node, layout, index, right)) {
+            ++truncated_count;
+        }
+        index = next;
     }
+    if (!view.style.labels_in_place && commit > 0 && commit + 1 >= layout.first_index &&
+        commit < row_end)
+        DrawCommitIndex(view, canvas, layout, commit);
     return truncated_count;
 }
 
-void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, Index end,
-                       std::size_t max_blocks, const Rect& box, float font_size) {
-    const raft::Log& log = node.log();
-    const Index oldest = view.cluster.omitted_entry_count() + 1;
-    // The index after each block, from right to left, and then `oldest`.
-    std::vector<Index> ends{std::min(end, log.last_index() + 1)};
-    if (ends.back() <= oldest) return;
-    const float share = static_cast<float>(ends.back() - oldest) / static_cast<float>(end - oldest);
-    // Leave room for the word "snapshot"; without it, the index would look like a count.
-    const float name_width =
-        canvas.MeasureText(view.Say(_("snapshot")), {{}, font_size, FontKind::kSemiBold}).x;
-    const float width_min = view.theme.spacing.small + (log.empty() ? name_width : 0);
-    const float width = Clamp(box.width() * share, width_min, box.width());
-    const auto block_count =
-        static_cast<std::size_t>(std::lround(share * static_cast<float>(max_blocks)));
-    // A block ends at the commitIndex, so that its outline is true of all its entries.
-    const Index commit_end = HidesCommitment(view) ? 0 : node.commit_index() + 1;
-    while (ends.back() > oldest) {
-        const Index first = commit_end < ends.back() ? std::max(commit_end, oldest) : oldest;
-        const bool is_rest = ends.size() >= block_count || ends.back() <= log.first_index();
-        ends.push_back(is_rest ? first : std::max(StartOfTermAt(log, ends.back() - 1), first));
-    }
-    if (share < 1) DrawEmptySlot(canvas, view.theme, box);
-    float right = box.min.x + width;
-    for (std::size_t i = 1; i < ends.size(); ++i) {
-        const float left = right - width / static_cast<float>(ends.size() - 1);
-        const Rect block{{left + view.theme.spacing.hairline, box.min.y}, {right, box.max.y}};
-        DrawFoldedBlock(view, canvas, node, ends[i], ends[i - 1] - 1, block, font_size);
-        // `DrawLog` draws the bar between the folded entries and the columns.
-        if (ends[i - 1] == commit_end && commit_end < end) DrawCommitIndex(view, canvas, block);
-        right = left;
-    }
-}
-
 void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, Index last,
-                   const Rect& strip, std::pair<float, float> fold_xs, float font_size) {
+                   const Rect& strip, float font_size) {
     const Theme& theme = view.theme;
-    const float y = strip.center().y;
-    const float left = std::round(fold_xs.first);
-    const float fold_width = fold_xs.second - fold_xs.first;
     const TextStyle style{theme.text_muted, font_size, FontKind::kRegular, Align::kCenter};
-    if (fold_width > 0 && row.first_index > 1) {
-        DrawEllipsized(canvas, {left + fold_width / 2, y},
-                       std::to_string(view.cluster.omitted_entry_count() + 1) + "–" +
-                           std::to_string(row.first_index - 1),
-                       style, fold_width);
-    }
-    const Index end = std::min(row.first_index + row.column_count, last + 1);
+    const auto width_of = [&](const std::string& text) {
+        return canvas.MeasureText(text, style).x;
+    };
     const bool labels_every_index =
-        !row.columns.empty() ||
-        canvas.MeasureText(std::to_string(end), style).x + 2 < row.column_pitch;
-    for (Index index = row.first_index; index < end; index = NextColumn(row, index)) {
-        const float x = CellRect(theme, row, index).center().x;
-        // While the columns scroll, the first one is partly hidden.
-        const bool is_hidden = x < fold_xs.second + row.column_pitch / 4;
-        const bool has_room = labels_every_index || index == 1 || index % 5 == 0;
-        if (!has_room) view.ReportOmittedLabels(1);
-        if (!has_room || is_hidden) continue;
-        const Index column_last = NextColumn(row, index) - 1;
-        std::string heading = RangeText(index, column_last);
-        // The previous heading implies where a range begins.
-        for (const std::string& shorter : {"…" + std::to_string(column_last), std::string("…")}) {
-            if (index < column_last &&
-                canvas.MeasureText(heading, style).x > CellRect(theme, row, index).width())
-                heading = shorter;
+        view.style.labels_in_place || width_of(std::to_string(last + 1)) + 2 < row.column_pitch;
+    for (Index index = row.first_index, next = 0; index <= last; index = next) {
+        const bool is_band = IsInBand(row, index);
+        next = is_band ? EndOfBand(row, index, last + 1) : NextColumn(row, index);
+        const Rect box = Union(CellRect(theme, row, index), CellRect(theme, row, next - 1));
+        if (!is_band && !labels_every_index && index != 1 && index % 5 != 0) {
+            view.ReportOmittedLabels(1);
+            continue;
         }
-        canvas.Text({x, y}, heading, style);
+        // The first band also stands for the indexes of a snapshot that have no place.
+        const bool is_first_band = is_band && index == row.first_index;
+        std::string heading =
+            RangeText(is_first_band ? view.cluster.omitted_entry_count() + 1 : index, next - 1);
+        // The headings of the cells around a band imply its range.
+        if (is_band && width_of(heading) > box.width()) continue;
+        // The previous heading implies where a range begins.
+        for (const std::string& shorter : {"…" + std::to_string(next - 1), std::string("…")}) {
+            if (next > index + 1 && width_of(heading) > box.width()) heading = shorter;
+        }
+        TextStyle faded = style;
+        if (!is_band && !row.columns.empty())
+            faded.color =
+                style.color.WithAlpha(TextOpacity(ColumnHolding(row.columns, index).openness));
+        canvas.Text({box.center().x, strip.center().y}, heading, faded);
     }
 }
 
-std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node, const LogRowLayout& layout,
-                               float left) {
+std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
+                               const LogRowLayout& layout) {
     const raft::sim::Server* const earlier = ServerBeforeStep(view, node.id());
-    const Index last =
-        std::min(layout.first_index + layout.column_count - 1, node.log().last_index());
+    if (earlier == nullptr && !layout.earlier.marks_new_entries) return {};
     const auto has_changed = [&](Index index) {
         return layout.earlier.IsNew(node.log(), index) ||
                (earlier != nullptr && HasSlotChanged(view, node, earlier->node(), index));
     };
+    const Index end =
+        std::min(layout.first_index + layout.column_count, node.log().last_index() + 1);
     std::vector<Rect> boxes;
-    // The last of the folded entries stands for them all.
-    const bool has_fold = left < layout.top_left.x - 1 && last > 0;
-    Index index =
-        has_fold ? std::max<Index>(std::min(layout.first_index - 1, last), 1) : layout.first_index;
-    for (; index <= last; ++index) {
-        if (!has_changed(index)) continue;
-        const float x =
-            index < layout.first_index ? left : CellRect(view.theme, layout, index).min.x;
-        while (index < last && has_changed(index + 1)) ++index;
-        Rect box = CellRect(view.theme, layout, std::max(index, layout.first_index - 1));
-        box.min.x = std::max(x, left);
-        boxes.push_back(box);
+    bool continues_box = false;
+    for (Index index = layout.first_index, next = 0; index < end; index = next) {
+        next = std::min(NextColumn(layout, index), end);
+        // The last entry of a rib stands for the others.
+        const bool is_changed = has_changed(next - 1);
+        if (is_changed) {
+            const Rect box = index < node.log().first_index()
+                                 ? SnapshotRect(view.theme, layout, node.log())
+                                 : Union(CellRect(view.theme, layout, index),
+                                         CellRect(view.theme, layout, next - 1));
+            if (!continues_box) boxes.push_back(box);
+            boxes.back() = Union(boxes.back(), box);
+        }
+        continues_box = is_changed;
     }
     return boxes;
 }

@@ -45,8 +45,8 @@ struct SnapshotBlock {
 
 // Describes a snapshot without its contents.
 [[nodiscard]] SnapshotBlock BlockOf(const View& view, raft::EntryId last_included);
-// Draws a snapshot, in a log or in a message, as one block in the color of its last term. It has as
-// much of its text as fits at `font_size`.
+// Draws a snapshot, in a log or in a message, as one dark block. It has as much of its text as fits
+// at `font_size`.
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
                   float font_size);
 
@@ -69,20 +69,31 @@ struct LogColumn {
     raft::Index first_index = 0;
     float left = 0;  // From `LogRowLayout::top_left`.
     float right = 0;
+    // 1 for a cell, and 0 for a *band*: a low strip in which each entry has its share of the width.
+    // In between, the column has one entry, and is changing from one form to the other.
+    float openness = 1;
+
+    [[nodiscard]] bool is_band() const { return openness == 0; }
+    bool operator==(const LogColumn&) const = default;
 };
 
-// The position, cell size and visible index range of one log row. Lengths are in pixels.
+// The position, cell size and index range of one log row. Lengths are in pixels.
 struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
     raft::Index first_index = 1;  // The log index of that column.
     raft::Index column_count = 1;
-    float column_pitch = 0;
+    float column_pitch = 0;  // Of a cell at rest.
     float row_pitch = 0;
     float cell_height = 0;
     CellFonts fonts{};
     EarlierLog earlier{};
-    // If not empty, these hold the `column_count` indexes. The last one only marks their end.
+    // If not empty, these hold the `column_count` indexes, and any empty slots after them. The last
+    // one only marks their end.
     std::vector<LogColumn> columns{};
+    // How far the end of the log and the bar of its commitIndex still are to the left of their
+    // places, while they glide there.
+    float end_lag = 0;
+    float commit_lag = 0;
 };
 
 // One server's row among the logs.
@@ -95,25 +106,16 @@ struct PlacedLog {
 // Draws the log of `node`, and its commitIndex as a bar. An entry is dashed until this server knows
 // that it is committed, and pale until it is on this server's disk. A snapshot is one block. Data
 // that the disk has lost is crossed out, and an entry that has replaced another has a red corner.
-// Returns how many commands were shortened or omitted for lack of space. With `snapshot_left`, the
-// block of a snapshot begins at that x, to cover folded entries too.
+// Returns how many commands were shortened or omitted for lack of space in their cells.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);
-
-// Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
-// as "term 2 ×6". The first block combines the terms for which there is no room. A log that ends
-// earlier fills only its share of `box`. A commitIndex among them may split off one more block.
-// REQUIRES: the terms of the log do not decrease.
-void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
-                       std::size_t max_blocks, const Rect& box, float font_size);
-// Draws the indexes of `row` up to `last` in `strip`. `fold_xs` are the left and right edges of the
-// folded entries, or twice the x at which the columns begin.
+                    const LogRowLayout& layout);
+// Draws the indexes of `row` up to `last` in `strip`.
 void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
-                   const Rect& strip, std::pair<float, float> fold_xs, float font_size);
+                   const Rect& strip, float font_size);
 // Returns a box around each run of entries that `node` has stored, saved, compacted or learned to
-// be committed in the latest step. `left` is the x at which its entries begin.
+// be committed in the latest step.
 [[nodiscard]] std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
-                                             const LogRowLayout& layout, float left);
+                                             const LogRowLayout& layout);
 
 // Draws the red triangle in the top left `corner` of an entry that has replaced another one.
 void DrawReplacedMark(Canvas& canvas, const Theme& theme, Vec2 corner, float size);
@@ -131,12 +133,25 @@ void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
 // Sets the column pitch and the font size so that the columns fill the width `available_width`, up
 // to a limit.
 void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);
-// Return the x of the left edge of the column for `index`, and the cell in it. `index` may be
+// Return the column that holds `index` or else the nearest one, and the distance of `index` from
+// the left end of `columns`. REQUIRES: `columns` is not empty.
+[[nodiscard]] const LogColumn& ColumnHolding(const std::vector<LogColumn>& columns,
+                                             raft::Index index);
+[[nodiscard]] float OffsetIn(const std::vector<LogColumn>& columns, raft::Index index);
+// Return the x of the left edge of `index`, and its cell or its share of a band. `index` may be
 // outside the row.
 [[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
 [[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
-// Returns the first index of the column after that of `index`.
+// Returns the index whose place contains `x`, if there is one. REQUIRES: `layout.columns` is not
+// empty.
+[[nodiscard]] std::optional<raft::Index> IndexAt(const LogRowLayout& layout, float x);
+[[nodiscard]] bool IsInBand(const LogRowLayout& layout, raft::Index index);
+// Returns the first index of the next column or, in a band, of the next rib. A loop that advances
+// like this takes a time that depends on the width of the row, and not on the length of the log.
 [[nodiscard]] raft::Index NextColumn(const LogRowLayout& layout, raft::Index index);
+// Returns the block of the snapshot of `log`. REQUIRES: that reaches into the row.
+[[nodiscard]] Rect SnapshotRect(const Theme& theme, const LogRowLayout& layout,
+                                const raft::Log& log);
 // Returns "3–7", or "3" if both are 3.
 [[nodiscard]] std::string RangeText(std::uint64_t first, std::uint64_t last);
 

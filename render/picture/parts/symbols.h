@@ -60,7 +60,7 @@ enum class LegendMark : std::uint8_t {
     kReplacingEntry,
     kDamagedEntry,
     kSnapshotBlock,
-    kFoldedEntries,
+    kBand,
     kStateColumn,
     kProgress,
     kComparison,

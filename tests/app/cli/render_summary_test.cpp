@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <regex>
 #include <string>
 
 #include "app/cli/subcommands.h"
@@ -43,12 +44,12 @@ std::string SummaryScriptOf(const std::string& script, const Lines& flags = {}) 
 }
 
 // Returns the SVG of the summary of `script`.
-std::string FigureOf(const std::string& script) {
+std::string FigureOf(const std::string& script, const std::string& width = "180mm") {
     const exports::TemporaryFolder folder;
     REQUIRE(WriteFileAtomically(folder.PathOf("run.raft"), script).ok());
-    REQUIRE(cli::RunProgram(
-                {"render", folder.PathOf("run.raft"), "--summary", "-o", folder.PathOf("run.svg")},
-                {}) == 0);
+    REQUIRE(cli::RunProgram({"render", folder.PathOf("run.raft"), "--summary", "--width", width,
+                             "-o", folder.PathOf("run.svg")},
+                            {}) == 0);
     return folder.Read("run.svg").value();
 }
 
@@ -65,7 +66,53 @@ render::views::SummaryFigure SummaryOf(const std::string& script) {
     return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
 }
 
+// Returns a run with long logs, in which the write of "x=N" has the index N.
+std::string RunWithLongLogs(std::uint64_t seed) {
+    raft::Rng random(seed);
+    std::string script = "cluster " + std::to_string(3 + seed % 7) + "\ntimeout S1\nrun 60ms\n";
+    int value = 0;
+    const auto write = [&](const std::string& leader) {
+        constexpr int kCounts[] = {1, 2, 5, 10, 14, 40, 90};
+        for (int count = kCounts[random.In(0, 6)]; count > 0; --count)
+            script += "put x " + std::to_string(++value) + " to " + leader + "\nrun 2ms\n";
+        script += "run 100ms\n";
+    };
+    constexpr const char* kFaults[] = {"crash S3\n", "isolate S3\n", "isolate S1\n",
+                                       "crash S1\ntimeout S2\nrun 60ms\n"};
+    constexpr const char* kRepairs[] = {"restart S3\n", "heal\n", "", "restart S1\n"};
+    write("S1");
+    script += std::string("hold election timers\n") + kFaults[seed % 4];
+    write(seed % 4 == 3 ? "S2" : "S1");
+    return script + kRepairs[seed % 4] + "run 400ms\n";
+}
+
 }  // namespace
+
+TEST_CASE("render --summary: both ends of the first range that a caption names are cells") {
+    const std::regex name(R"((?:entries |entry |x=)(\d+)(?: to (\d+))?)");
+    int checked_count = 0;
+    for (std::uint64_t seed = 0; seed < 16; ++seed) {
+        const std::string script = RunWithLongLogs(seed);
+        const auto moments = SummaryOf(script).moments;
+        for (const char* const width : {"88.9mm", "130mm", "180mm"}) {
+            const std::string svg = FigureOf(script, width);
+            // The row of S1 is the first one of each panel.
+            std::size_t start = svg.find(">S1<");
+            for (const auto& moment : moments) {
+                const std::size_t end = svg.find(">S1<", start + 1);
+                const std::string panel = svg.substr(start, end - start);
+                start = end;
+                std::smatch match;
+                if (!std::regex_search(moment.caption, match, name)) continue;
+                INFO("seed ", seed, ", ", std::string(width), ": ", moment.caption);
+                CHECK(CountOf(panel, "x=" + match[1].str()) > 0);
+                CHECK(CountOf(panel, "x=" + match[match[2].matched ? 2 : 1].str()) > 0);
+                checked_count += 1;
+            }
+        }
+    }
+    CHECK(checked_count > 80);
+}
 
 TEST_CASE("render --summary: its script draws the same figure") {
     for (const auto& demo : std::filesystem::directory_iterator("tests/paper/demos"))

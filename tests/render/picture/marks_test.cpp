@@ -82,14 +82,15 @@ struct Picture {
     }
 };
 
-// Returns the boxes of the entries that have a column, by index.
+// Returns the boxes of the entries that have a cell, by index.
 std::map<Index, Rect> CellsOf(const PlacedLog& placed) {
     const LogRowLayout& row = placed.row_layout;
     const raft::Log& log = placed.server->node().log();
     std::map<Index, Rect> cells;
-    for (Index index = std::max(row.first_index, log.first_index());
-         index <= log.last_index() && index < row.first_index + row.column_count; ++index)
-        cells[index] = CellRect(kTheme, row, index);
+    for (Index index = std::max(row.first_index, log.first_index()); index <= log.last_index();
+         ++index) {
+        if (!IsInBand(row, index)) cells[index] = CellRect(kTheme, row, index);
+    }
     return cells;
 }
 
@@ -262,7 +263,7 @@ TEST_CASE("marks: no entry looks committed on a server that does not know it") {
     CHECK(unaware_count > 50);
 }
 
-TEST_CASE("marks: a commitIndex among folded entries parts the solid blocks from the dashed ones") {
+TEST_CASE("marks: a commitIndex in a band parts its solid outline from its dashed one") {
     for (int commit = 1; commit <= 20; ++commit) {
         CAPTURE(commit);
         SteppedScreen screen;
@@ -270,7 +271,7 @@ TEST_CASE("marks: a commitIndex among folded entries parts the solid blocks from
                     std::to_string(commit) + "\n");
         screen.Draw([&](const View& view) {
             const Picture picture(view);
-            REQUIRE(picture.logs.fold_width > 0);
+            REQUIRE(picture.logs.has_bands());
             Rect row = picture.StateBox(picture.logs.logs[0]);
             row.min.x = picture.logs.entries_left();
             row.max.x = kLogsArea.max.x;

@@ -492,8 +492,8 @@ TEST_CASE("figure: Figure 8 fits a column, with one legend") {
     CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 180);
 }
 
-TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow") {
-    std::size_t refused = 0;
+TEST_CASE("figure: a log figure shows every entry, or has a band if it is too narrow") {
+    std::size_t banded_count = 0;
     for (const std::size_t entries : {1U, 7U, 20U, 45U, 200U}) {
         std::string script = "cluster 2\ngiven S1 term 7 log [";
         for (std::size_t i = 0; i < entries; ++i) script += "7:x=1 ";
@@ -501,8 +501,10 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
             const std::string svg =
                 TriedAs(script + "]\n", {.views = {views::ViewById("logs")}, .width_mm = width});
             CAPTURE(svg);
-            if (Has(svg, "need " + std::to_string(entries) + " columns")) {
-                refused += 1;
+            if (Times(svg.substr(svg.find(">S1<")), ">7<") < entries) {
+                CHECK(Has(svg, ">" + std::to_string(entries) + "<"));
+                CHECK(Has(svg, ">ribbed band: more entries<"));
+                banded_count += 1;
                 continue;
             }
             // The indexes come first.
@@ -510,7 +512,7 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
             CHECK(Has(svg, ">commands shortened or omitted<") == (Times(svg, ">x=1<") < entries));
         }
     }
-    CHECK(refused == 6);
+    CHECK(banded_count == 6);
 }
 
 TEST_CASE("figure: logs and clusters have one size at any width, and are centered") {
@@ -649,7 +651,7 @@ TEST_CASE("figure: a sequence diagram has the client and the commit, unless they
     }
 }
 
-TEST_CASE("figure: an early time range of a long run has its client messages, or is refused") {
+TEST_CASE("figure: an early time range of a long run has its client messages, or is banded_count") {
     const std::string start = "cluster 3\ntimeout S1\nrun 100ms\nput x 5\nrun 100ms\n";
     std::string reads;
     for (int i = 0; i < 250; ++i) reads += "get x mode local\nrun 1ms\n";
@@ -827,7 +829,7 @@ TEST_CASE("figure: a brace spans its range, also over empty slots, and moves the
     CHECK(text.center().x == doctest::Approx(BoxOfText(svg, "4").center().x).epsilon(0.01));
     CHECK(text.min.y > BoxOfText(svg, "8").max.y);
     CHECK(text.max.y < BoxOfText(svg, "9").min.y);
-    CHECK(Has(TriedAs(script + "box log S1 99999999999\n", Of("logs")), "columns"));
+    CHECK(Has(DrawnAs(script + "box log S1 99999999999\n", Of("logs")), "<rect"));
 }
 
 TEST_CASE("figure: overlapping groups are labeled beside their own servers") {

@@ -459,13 +459,12 @@ TEST_CASE("slides: a summary folds a long log") {
     CHECK((Has(svg, ">…<") && Has(svg, ">x=40<")));
 }
 
-TEST_CASE("slides: logs that are too long are left out with a warning, unless they were chosen") {
+TEST_CASE("slides: logs that are too long for a cell per entry have a band") {
     std::string script = "cluster 3\nrun until leader\n";
     for (int i = 0; i < 100; ++i) script += "put x 1\nrun 30ms\n";
-    exports::DeckPart part{ScriptOf(script + "bookmark \"end\"\n")};
-    CHECK(DeckOf(part).warnings.size() == 1);
-    part.views = {views::ViewById("ring"), views::ViewById("logs")};
-    CHECK_FALSE(exports::DrawDeck({part}, {}).ok());
+    const exports::DeckPart part{ScriptOf(script + "bookmark \"end\"\n")};
+    CHECK(DeckOf(part).warnings.empty());
+    CHECK(Has(exports::SvgOf(DeckOf(part).slides.back().figure), ">100<"));
 }
 
 TEST_CASE("slides: a lesson with an injected bug says so") {

@@ -1,4 +1,4 @@
-// Tests the logs view: scrolling, selection, the rules that it draws, and its animations.
+// Tests the logs view: selection, the rules that it draws, and its animations.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -67,27 +67,22 @@ struct DrawnLogs {
         REQUIRE_MESSAGE(found != canvas.shapes().end(), text);
         return found->bounds;
     }
+    // Returns the bounds of all fills of `color` in the row of the server with this name.
+    [[nodiscard]] Rect FillsOfRow(const std::string& name, Color color) const {
+        std::optional<Rect> bounds;
+        const float y = BoxOf(name).max.y;
+        for (const Shape& shape : canvas.shapes()) {
+            if (shape.kind == ShapeKind::kFill && shape.color == color && shape.bounds.min.y < y &&
+                y < shape.bounds.max.y)
+                bounds = Union(bounds.value_or(shape.bounds), shape.bounds);
+        }
+        return bounds.value();
+    }
 };
 
 }  // namespace
 
-TEST_CASE("logs: the newest entries show, until the user goes back") {
-    HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
-    Show(screen, "run until leader\nload 100/s for 300ms\nrun 1s\n");
-    const auto last = screen.history.cluster().servers()[0].node().log().last_index();
-    REQUIRE(last > 20);
-    const std::string newest = std::to_string(last - 1) + " " + std::to_string(last);
-    CHECK(screen.ShowsTextOnStage(newest));
-    CHECK_FALSE(screen.ShowsTextOnStage("Latest"));
-    const Rect stage = screen.Layout().main_view;
-    for (int i = 0; i < 3; ++i) ClickItem(screen, stage, {"###log-left"});
-    CHECK_FALSE(screen.ShowsTextOnStage(newest));
-    ClickItem(screen, stage, {"###log-newest"});
-    CHECK(screen.ShowsTextOnStage(newest));
-}
-
-TEST_CASE("logs: a log that ends before the visible indices does not look empty") {
+TEST_CASE("logs: a log that ends in a band says where") {
     HeadlessScreen screen;
     Show(screen, "timeout S1\nput x 1\nrun 100ms\ncrash S2\nload 100/s for 300ms\nrun 1s\n");
     CHECK(screen.ShowsTextOnStage("ends at index 1"));
@@ -130,37 +125,36 @@ TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector 
     }
 }
 
-TEST_CASE("logs: a long log folds its oldest entries by term, and a click unfolds them") {
+TEST_CASE("logs: the oldest entries of a long log are a low band in the colors of their terms") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
     std::string log = " term 2 log [";
     for (int i = 1; i <= 60; ++i) log += (i <= 31 ? " 1:k=" : " 2:k=") + std::to_string(i);
-    Show(screen, ("cluster 2\ngiven S1" + log + "]\ngiven S2" + log + "]\n").c_str());
+    screen.Play("cluster 1\ngiven S1" + log + "]\n");
     const DrawnLogs logs(screen);
-    CHECK(std::ranges::count(logs.canvas.shapes(), "×31", &Shape::text) == 2);
-    const auto shown = std::ranges::count_if(
+    const auto cell_count = std::ranges::count_if(
         logs.canvas.shapes(), [](const Shape& shape) { return shape.text.starts_with("k="); });
-    CHECK(logs.canvas.HasText("×" + std::to_string(29 - shown / 2)));
-    CHECK(logs.canvas.HasText("1–" + std::to_string(60 - shown / 2)));
-    screen.Frame();
-    CHECK(screen.ShowsTextOnStage("k=60"));
-    screen.Click(screen.Layout().main_view.min + Vec2{130, 38 + 22 + 20});
-    screen.Frame();
-    CHECK_FALSE(screen.ShowsTextOnStage("k=60"));
+    CHECK(logs.canvas.HasText("k=60"));
+    CHECK(logs.canvas.HasText("1–" + std::to_string(60 - cell_count)));
+    const Rect cell = logs.FillsOfRow("S1", kTheme.Term(1).fill);
+    const Rect first_term = logs.FillsOfRow("S1", kTheme.Term(0).fill);
+    CHECK(first_term.height() < 0.6F * cell.height());
+    CHECK(first_term.max.x == cell.min.x);
 }
 
-TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folded entries") {
+TEST_CASE("logs: a snapshot is one dark block, whether or not it ends in a band") {
     for (const char* const rest : {"", "crash S2\nload 100/s for 300ms\nrun 1s\n"}) {
         HeadlessScreen screen;
         screen.Play(std::string("timeout S1\nput x 1\nrun 100ms\nload 100/s for 300ms\nrun 1s\n") +
                     "snapshot S2\nrun 1s\n" + rest);
         const DrawnLogs logs(screen);
         const auto index = screen.history.cluster().servers()[1].node().log().base().index;
-        CHECK(std::ranges::count_if(logs.canvas.shapes(), [](const Shape& shape) {
-                  return shape.text.starts_with("snapshot");
-              }) == 1);
+        const auto is_title = [](const Shape& shape) { return shape.text.starts_with("snapshot"); };
+        REQUIRE(std::ranges::count_if(logs.canvas.shapes(), is_title) == 1);
+        const auto title = std::ranges::find_if(logs.canvas.shapes(), is_title);
         CHECK((logs.canvas.HasTextWith("≤" + std::to_string(index)) ||
                logs.canvas.HasTextWith("last index " + std::to_string(index))));
+        CHECK(logs.FillsOfRow("S2", kTheme.text_muted).Contains(title->bounds.center()));
     }
 }
 
@@ -397,7 +391,7 @@ TEST_CASE("logs: once different entries are applied, only the servers that did s
         "partition {S1 S2} {S3 S4 S5}\ntimeout S1\ntimeout S4\nrun 30ms\n"
         "put x 1 to S1\nput x 2 to S4 as C2\nrun until violation \"State Machine Safety\"\n");
     screen.Draw([](const View& view) {
-        LogConflict conflict = ConflictIn(view, 1, 1).value();
+        LogConflict conflict = ConflictIn(view, {.column_count = 1}).value();
         conflict.violators.merge(conflict.witnesses);
         CHECK(conflict.violators == std::set{raft::NodeId{1}, raft::NodeId{4}});
     });
@@ -407,7 +401,7 @@ TEST_CASE("logs: a violation marks the entries that conflict, and the servers of
     HeadlessScreen screen;
     const auto conflict = [&] {
         std::optional<LogConflict> found;
-        screen.Draw([&](const View& view) { found = ConflictIn(view, 1, 5); });
+        screen.Draw([&](const View& view) { found = ConflictIn(view, {.column_count = 5}); });
         return found;
     };
     using raft::NodeId;
@@ -438,22 +432,27 @@ TEST_CASE("logs: logs that merely differ are not marked as a conflict") {
     CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.alarm) == 0);
 }
 
-TEST_CASE("logs: a folded block is as long as its share of the folded entries") {
+TEST_CASE("logs: the outline of a check goes around a snapshot, and not through its text") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3 spare 1\nset max-entries 20\ntimeout S1\nrun until leader\n"
-        "load 200/s for 1s\nrun 1200ms\nadd S4\nrun until S1 match S4 60\n");
+        "cluster 2\nhold timers\ngiven S1 term 1 vote S1 role leader log [1 1 1 1] next 4\n"
+        "given S2 term 1 log [1 1 1] commit 3 snapshot 3\n" +
+        kSend);
     const DrawnLogs logs(screen);
-    const auto block_width = [&](const char* name) {
-        return std::ranges::find_if(logs.canvas.shapes(),
-                                    [&](const Shape& shape) {
-                                        const float y = logs.BoxOf(name).center().y;
-                                        return shape.color == kTheme.Term(0).fill &&
-                                               shape.bounds.min.y < y && y < shape.bounds.max.y;
-                                    })
-            ->bounds.width();
-    };
-    CHECK(block_width("S4") / block_width("S1") == doctest::Approx(0.3).epsilon(0.04));
+    const Rect block = logs.FillsOfRow("S2", kTheme.text_muted);
+    CHECK(std::ranges::any_of(logs.canvas.shapes(), [&](const Shape& shape) {
+        return shape.kind == ShapeKind::kStroke && shape.color == kTheme.accent &&
+               shape.bounds.Contains(block.min) && shape.bounds.Contains(block.max);
+    }));
+}
+
+TEST_CASE("logs: on a phone, the tally of a write takes no room from the rows") {
+    HeadlessScreen screen({390, 664});
+    screen.ui.reduced_motion = true;
+    screen.ui.dock_view = ViewById("logs");
+    screen.Play("cluster 5\ntimeout S1\nrun 30ms\nput x 1\nrun 9ms\n");
+    for (int i = 0; i < 2; ++i) screen.Frame();
+    screen.Draw([](const View& view) { CHECK(view.style.tally_place == TallyPlace::kServers); });
 }
 
 TEST_CASE("logs: a comparison is not drawn once it would be false, or give something away") {
@@ -511,17 +510,20 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     CHECK(majority_lines(screen) == 2);
 }
 
-TEST_CASE("logs: the view scrolls back to a consistency check") {
+TEST_CASE("logs: the entry of a consistency check becomes a cell") {
     HeadlessScreen screen;
     std::string script =
-        "cluster 3\nset election-timeout 20s..30s\ngiven S2 term 1 log [1:old=1]\n"
+        "cluster 3\nset election-timeout 20s..30s\ngiven S2 term 1 log [1:old=1 1:z=1]\n"
         "given S1 term 3 vote S1 role leader log [1:old=1";
     for (int i = 0; i < 40; ++i) script += " 3:y=1";
     screen.ui.reduced_motion = true;
-    screen.Play(script + "] next 42\ncrash S3\n" + kSend);
-    CHECK_FALSE(DrawnLogs(screen).canvas.HasText("old=1"));
+    screen.Play(script + "] commit 1 next 42\ncrash S3\n" + kSend);
+    const auto count = [&] {
+        return std::ranges::count(DrawnLogs(screen).canvas.shapes(), "old=1", &Shape::text);
+    };
+    CHECK(count() == 1);  // In the state machine of S1.
     screen.Play("run until S1 next S2 2\n" + kRetry);
-    CHECK(DrawnLogs(screen).canvas.HasText("old=1"));
+    CHECK(count() > 2);
 }
 
 TEST_CASE("logs: an exercise does not give term 0 to a server whose state it hides") {

@@ -229,7 +229,7 @@ TEST_CASE("log: what a snapshot replaced is one block, and long labels are left 
     const DrawnLog log(
         "cluster 3\nset clock manual\n"
         "given S1 term 2 log [1:x=1 1:y=1 1:y=2 2:key=a-long-value] commit 4 snapshot 3\n");
-    CHECK(log.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds.max.x ==
+    CHECK(log.canvas.First(ShapeKind::kFill, kTheme.text_muted).bounds.max.x ==
           doctest::Approx(250).epsilon(0.02));
     CHECK(log.canvas.HasText("last index 3, term 1"));
     CHECK(log.canvas.HasText("snapshot: x=1 y=2"));

@@ -155,7 +155,8 @@ std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
         };
         for (raft::Index index = std::max(row.first_index, log.first_index());
              index < row.first_index + row.column_count && index <= log.last_index(); ++index) {
-            if (!has_text(CellRect(view.theme, row, index), view.theme.text_on_term))
+            if (!IsInBand(row, index) &&
+                !has_text(CellRect(view.theme, row, index), view.theme.text_on_term))
                 faults.emplace_back("an entry has no text");
         }
         const Rect line{row.top_left, {scene.notes_right, row.top_left.y + row.cell_height}};
