@@ -47,6 +47,10 @@ void FrameWith5Servers(benchmark::State& state) {
     Frames(state, kFive, {});
 }
 
+void FrameWith100000Entries(benchmark::State& state) {
+    Frames(state, "run until leader\nload 1000/s for 100s\nrun 101s\nload 50/s\nrun 1s\n", {});
+}
+
 void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
     Frames(state, kCrowd, {});
 }
@@ -133,6 +137,7 @@ void EarlyAndLate(benchmark::internal::Benchmark* frames) {
 }  // namespace
 
 BENCHMARK(FrameWith5Servers)->Unit(benchmark::kMicrosecond);
+BENCHMARK(FrameWith100000Entries)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWith51ServersAnd1000Messages)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf5)
     ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)
