@@ -364,6 +364,77 @@ bool IsNeverOmitted(const Fact& fact) {
 
 // ---- Wording ----
 
+// Returns the client's event if `fact` is about a request, or else null.
+const RequestEvent* RequestOf(const Fact& fact) {
+    if (const auto* const answer = fact.As<facts::Answered>()) return answer->reply.get();
+    const auto* const report = fact.As<facts::Reported>();
+    return report != nullptr ? std::get_if<RequestEvent>(&report->event->body) : nullptr;
+}
+
+// Returns the sentence for several answers like that of `fact`. Empty unless `fact` ends a read or
+// a write, and for a stale read, which is always told by itself.
+MsgId SentenceForMany(const Fact& fact) {
+    const RequestEvent* const reply = RequestOf(fact);
+    if (reply == nullptr || reply->step != RequestStep::kAnswered || reply->operand.empty() ||
+        reply->is_stale)
+        return {};
+    if (reply->status == RequestStatus::kDone) {
+        return reply->read_mode ? _("{clients} got the results of {n} reads from {servers}.")
+                                : _("{clients} heard from {servers} that {writes} had succeeded.");
+    }
+    if (reply->status == RequestStatus::kLost && !reply->read_mode) {
+        return _(
+            "{clients} got no acknowledgement for {writes}, which a later leader had "
+            "overwritten on {servers}.");
+    }
+    return reply->status == RequestStatus::kFailed || reply->status == RequestStatus::kLost
+               ? _("{clients} got no result for {n} requests.")
+               : _("{clients} learned that {n} requests had been rejected.");
+}
+
+// REQUIRES: `answers` is not empty, and they have the same `SentenceForMany`.
+FactText DescribeLikeAnswers(const StepFacts& answers) {
+    FactText text = DescribeFact(answers.front());
+    if (answers.size() == 1) return text;
+    Fact all;
+    std::set<ClientId> clients;
+    std::vector<LocalizedText> writes;
+    for (const Fact& answer : answers) {
+        AddServers(all, answer);
+        clients.insert(RequestOf(answer)->client);
+        writes.emplace_back(RequestOf(answer)->operand);
+    }
+    std::vector<LocalizedText> names;
+    for (const ClientId client : clients) names.emplace_back(PrintClient(client));
+    const auto list_or_count = [](const std::vector<LocalizedText>& items, const MsgId& count) {
+        return items.size() <= kNamedEntriesMax ? JoinWithAnd(items)
+                                                : FormatText(count, {{"n", items.size()}});
+    };
+    return {FormatText(SentenceForMany(answers.front()),
+                       {{"clients", list_or_count(names, _("{n} clients"))},
+                        {"servers", NamesOfServers(all.servers)},
+                        {"writes", list_or_count(writes, _("{n} writes"))},
+                        {"n", answers.size()}})};
+}
+
+// Describes the first fact of `step`. If that is an answer to a client, the text covers all answers
+// of the step, with one sentence for each outcome.
+FactText DescribeMainFact(const StepFacts& step) {
+    if (SentenceForMany(step.front()).empty()) return DescribeFact(step.front());
+    std::vector<StepFacts> outcomes;
+    for (const Fact& fact : step) {
+        if (SentenceForMany(fact).empty()) continue;
+        auto same = std::ranges::find_if(outcomes, [&](const StepFacts& answers) {
+            return SentenceForMany(answers.front()) == SentenceForMany(fact);
+        });
+        (same != outcomes.end() ? *same : outcomes.emplace_back()).push_back(fact);
+    }
+    FactText text = DescribeLikeAnswers(outcomes.front());
+    for (const StepFacts& answers : std::span(outcomes).subspan(1))
+        text.explanation = JoinSentences(text.explanation, DescribeLikeAnswers(answers).sentence);
+    return text;
+}
+
 // "It knew of 2 of the 3 copies that it needed to commit entry 1." Empty unless `leader` waits for
 // more copies of its own entry `index`, outside joint consensus.
 LocalizedText DescribeMissingCopies(const Simulation& sim, NodeId leader, Index index) {
@@ -569,10 +640,7 @@ LocalizedText StepCaption::ElapsedText() const {
 }
 
 bool HiddenCommands::Covers(const Fact& fact) const {
-    const RequestEvent* request = nullptr;
-    if (const auto* const answer = fact.As<facts::Answered>()) request = answer->reply.get();
-    if (const auto* const report = fact.As<facts::Reported>())
-        request = std::get_if<RequestEvent>(&report->event->body);
+    const RequestEvent* const request = RequestOf(fact);
     return request != nullptr && request->request_id <= last_setup_request;
 }
 
@@ -626,7 +694,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     }
     Fact& main = step.front();
     ShortenLists(main, cluster);
-    const FactText text = DescribeFact(main);
+    const FactText text = DescribeMainFact(step);
     caption.event = main.event;
     caption.entries = EntriesNamedBy(main);
     caption.is_idle = WeightOf(main, sim) <= Weight::kLostMessage;

@@ -402,6 +402,51 @@ TEST_CASE("step caption: a server's answer to a weak read is a step of either si
     }
 }
 
+TEST_CASE("step caption: it covers all answers that arrive in one step") {
+    int value = 0;
+    const auto writes = [&](int count, const std::string& options) {
+        std::string script;
+        for (int i = 0; i < count; ++i)
+            script += "put x " + std::to_string(++value) + " to " + options + " at-once; ";
+        return script;
+    };
+    const auto of_clients = [&](int client_count, int count) {
+        std::string script;
+        for (int i = 1; i <= client_count; ++i)
+            script += writes(count, "S1 as C" + std::to_string(i));
+        return script;
+    };
+    const std::string reads = "get x from S2 mode local; get y from S3 as C2 mode local; ";
+    const std::string deposal = "timeout S2; run 40ms; put y 1 to S2 as C2; run 40ms; heal; ";
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {"three writes", writes(3, "S1")},
+        {"two clients", of_clients(2, 5)},
+        {"five clients", of_clients(5, 1)},
+        {"a follower", writes(3, "S2")},
+        {"reads", reads},
+        {"two outcomes", reads + "run 7ms; " + writes(2, "S2")},
+        {"a crash", writes(4, "S1") + "run 8ms; crash S1; "},
+        {"an overwrite", "isolate S1; " + writes(4, "S1") + deposal}};
+    std::string transcript;
+    for (const auto& [name, script] : cases) {
+        RecordedRun run = RunAfter(kAtRest + "run 1us");
+        run.DoAll(script + "run 100ms");
+        transcript += "# " + name + "\n";
+        for (const RecordedStep& round : run.Steps(StepSize::kRound)) {
+            const auto ends_request = [](const Fact& fact) {
+                const auto* const report = fact.As<Reported>();
+                const auto* const request =
+                    report != nullptr ? std::get_if<RequestEvent>(&report->event->body) : nullptr;
+                return fact.Is<Answered>() ||
+                       (request != nullptr && request->step == RequestStep::kAnswered);
+            };
+            if (std::ranges::count_if(round.facts, ends_request) > 1)
+                transcript += TranscriptOf({round});
+        }
+    }
+    CheckGolden("text/rounds-many-answers.txt", transcript);
+}
+
 TEST_CASE("step caption: a crash that costs the majority says so") {
     CHECK_FALSE(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5"), "S4"), "majority"));
     CHECK(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5; crash S4"), "S3"), "2 of 5 voters"));
