@@ -151,7 +151,7 @@ std::vector<LegendRow> ServerRows(const Theme& theme) {
         {kTimer, _("The arc around a server is the time left on its election timer.")},
         {kFadedServer, _("A faded server is not a member of the cluster.")},
         {kCut, _("A red zigzag is a partition, or a cut link.")},
-        {kClient, _("C1 and C2 are clients, each beside the server that it has asked.")}};
+        {kClient, _("C1 and C2 are clients, each with a line to the server that it has asked.")}};
 }
 
 std::vector<LegendRow> LogRows(const Theme& theme) {

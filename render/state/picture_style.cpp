@@ -111,15 +111,13 @@ void AdaptToVideo(PictureStyle& style) {
 }
 
 bool LessonLogsFitTallies(const PictureStyle& style, const View& view, bool is_phone) {
-    constexpr float kTallPhoneHeight = 800;
     if (view.app_state.narration.kind == RunKind::kInset) return false;  // Its logs are narrow.
     const std::size_t row_count = view.cluster.servers().size();
     if (!is_phone || !style.Shows(ScreenPart::kRing) || row_count <= 3) return true;
     // More rows must become lower for a tally. That is worth it only for the two tallies of a joint
-    // configuration, which would shrink every label of the ring.
+    // configuration, which have no room beside a server.
     const auto leader = view.cluster.leader();
-    return leader && view.cluster.server(*leader).node().configuration().joint() &&
-           row_count <= 5 && WindowSize().y >= kTallPhoneHeight * view.theme.scale;
+    return leader && view.cluster.server(*leader).node().configuration().joint() && row_count <= 5;
 }
 
 void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {

@@ -275,7 +275,7 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
         Window window("seed " + std::to_string(seed) + "\ncluster 5\nrun until leader\n" +
                           (seed % 4 < 2 ? "" : "load 100/s for 200ms\nrun 300ms\n"),
                       tab);
-        // In Present mode, the ring has to shrink for its labels.
+        // In Present mode, the labels have the least room.
         window.ui.in_present_mode = seed > 9 && seed % 3 > 0;
         std::string way;
         for (int i = 0; i < 24; ++i) {

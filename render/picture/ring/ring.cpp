@@ -27,8 +27,7 @@ struct RingMotion {
     RingLayout start{};
     RingLayout target{};  // The layout of `spec`.
     RingLayout shown{};
-    float progress = 1;    // From `start` to `target`.
-    bool is_busy = false;  // See `IsBusy`.
+    float progress = 1;  // From `start` to `target`.
     Rect stage_area{};
     std::uint64_t restart_count = 0;  // `History::restart_count`, which changes with the cluster.
     int last_drawn_frame = -1;        // The ImGui frame in which it was last drawn.
@@ -54,36 +53,23 @@ RingMotion& MotionOf(const View& view) {
     return motion;
 }
 
-// Returns whether a ring that has shrunk for its labels stays small. It does during playback and
-// lessons, so that it does not resize whenever a label disappears.
-bool IsBusy(const View& view, const RingSpec& spec) {
-    return view.app_state.narration.state != Narration::State::kInactive ||
-           (view.app_state.playing && !spec.labels.empty());
-}
-
-RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
-    if (view.style.shares_ring_layout) {
-        constexpr std::size_t kSizesMax = 64;
-        auto& steps = view.ViewState<SharedShrinkSteps>().by_size;
-        if (steps.size() > kSizesMax) steps.clear();
-        std::size_t& step = steps[{spec.area.width(), spec.area.height(), spec.server_count}];
-        RingLayout ring = LayOutRing(spec, step);
-        step = std::max(step, ring.shrink_step);
-        return ring;
-    }
-    const bool has_same_room = spec.area == motion.spec.area &&
-                               spec.server_count == motion.spec.server_count &&
-                               spec.min_font_size == motion.spec.min_font_size;
-    return LayOutRing(spec, motion.is_busy && has_same_room ? motion.target.shrink_step : 0);
+RingLayout SharedLayout(const View& view, const RingSpec& spec) {
+    constexpr std::size_t kSizesMax = 64;
+    auto& steps = view.ViewState<SharedShrinkSteps>().by_size;
+    if (steps.size() > kSizesMax) steps.clear();
+    std::size_t& step = steps[{spec.area.width(), spec.area.height(), spec.server_count}];
+    RingLayout ring = LayOutRing(spec, step);
+    step = std::max(step, ring.shrink_step);
+    return ring;
 }
 
 // Advances the motion toward the layout for `spec` by one frame.
 void AdvanceMotion(const View& view, const Rect& stage_area, const RingSpec& spec,
                    RingMotion& motion) {
     constexpr float kMotionSeconds = 0.6F;
-    const bool was_busy = std::exchange(motion.is_busy, IsBusy(view, spec));
-    if (spec != motion.spec || was_busy != motion.is_busy) {
-        RingLayout target = NextLayout(view, motion, spec);
+    if (spec != motion.spec) {
+        RingLayout target =
+            view.style.shares_ring_layout ? SharedLayout(view, spec) : LayOutRing(spec);
         // If only labels change, a motion continues. Frequent changes would otherwise stall it.
         if (target.node_centers != motion.target.node_centers) {
             motion.start = motion.shown;
@@ -151,10 +137,9 @@ class RingInput {
             ui_.server_arrangement = Arrangement::kRing;
             ui_.custom_server_positions.clear();
         }
-        std::map<raft::ClientId, std::size_t> card_counts;
         for (const SceneLabel& label : scene_.labels) {
             if (style_.selects_on_click && label.content.latest_request != nullptr)
-                AddClientButton(label, card_counts[label.content.latest_request->client]++);
+                AddClientButton(label);
         }
     }
 
@@ -298,11 +283,10 @@ class RingInput {
         return TextLink(view_, id, text, at, style).clicked;
     }
 
-    // A click on a client explains its request. The client has `earlier_cards` other cards so far.
-    void AddClientButton(const SceneLabel& label, std::size_t earlier_cards) const {
+    // A click on a client explains its request.
+    void AddClientButton(const SceneLabel& label) const {
         const raft::sim::Request& request = *label.content.latest_request;
-        const std::string id = "###client " + std::to_string(raft::Number(request.client)) +
-                               std::string(earlier_cards, '+');
+        const std::string id = "###client " + std::to_string(raft::Number(request.client));
         const bool clicked = InvisibleButtonAt(id.c_str(), label.box);
         TooltipForLastItem(view_, view_.Say(_("Explain this client's latest request")));
         if (clicked && request.waiting())

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -22,8 +23,10 @@ namespace render::views {
 namespace {
 
 using Line = RingLabel::Line;
+using raft::sim::Request;
 using raft::sim::ScreenPart;
 using raft::sim::Server;
+using Requests = std::vector<const Request*>;
 
 constexpr std::size_t kAllLabeledMax = 9;  // More servers have no room for a label each.
 
@@ -33,6 +36,8 @@ constexpr Vec2 kCardPadding{0.5F, 0.25F};
 constexpr float kLabelLineHeight = 1.08F;
 constexpr float kLabelGaugeHeight = 0.45F;
 constexpr float kLabelGaugeWidthMin = 6;
+// Of a client's card with two lines. It is never narrower, so that a new text does not resize it.
+constexpr Vec2 kCardSize{9, 3};
 constexpr float kColumnGap = 0.55F;
 
 TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
@@ -350,15 +355,19 @@ void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
     }
 }
 
+// Returns whether the state machines are shown in cards, and not only beside the logs.
+bool HasStateMachineCards(const View& view) {
+    return view.Shows(ScreenPart::kValues) && view.cluster.Knows(Knowledge::kInternals) &&
+           (!HasStateColumn(view) || view.Shows(ScreenPart::kSessions));
+}
+
 RingLabel StateLabel(const View& view, const Server& server) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{
         {LabelSpec::Kind::kState, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
-    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
-        (HasStateColumn(view) && !view.Shows(ScreenPart::kSessions)))
-        return label;
+    if (!HasStateMachineCards(view)) return label;
     const std::string values_text = StateMachineText(view, server);
     const bool has_values = server.up() && !server.state_machine().values().empty();
     if (!label.lines.empty()) {
@@ -374,9 +383,25 @@ RingLabel StateLabel(const View& view, const Server& server) {
     return label;
 }
 
+// Returns a label of the usual size of a `StateLabel`, which is the same at every moment.
+RingLabel TypicalStateLabel(const View& view) {
+    RingLabel label{.border = {.width = 1}};
+    if (view.Shows(ScreenPart::kDisks)) {
+        AddDiskLines(view, view.cluster.servers().front(), label);
+        label.lines.resize(4);
+        label.lines[1].cells = label.lines[2].cells = {{"1–9"}};
+        label.lines[3] = {};  // For a fault.
+    }
+    if (!HasStateMachineCards(view)) return label;
+    label.lines.insert(label.lines.end(), label.lines.empty() ? 2 : 1,
+                       {view.Say(_("State machine"))});
+    if (view.Shows(ScreenPart::kSessions)) label.lines.push_back({"Session C1: #1 → 1"});
+    return label;
+}
+
 // ---- Clients ----
 
-Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
+Line::Cell StatusOf(const View& view, const Request& request) {
     const Theme& theme = view.theme;
     if (request.waiting()) {
         if (request.awaits_leader)
@@ -411,19 +436,19 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     return {value, theme.success, true};
 }
 
-bool HasNewStatus(const View& view, const raft::sim::Request& request) {
+bool HasNewStatus(const View& view, const Request& request) {
     if (view.style.earlier_cluster == nullptr) return false;
     const auto& requests = view.style.earlier_cluster->requests();
-    const auto earlier = std::ranges::find(requests, request.id, &raft::sim::Request::id);
+    const auto earlier = std::ranges::find(requests, request.id, &Request::id);
     return earlier == requests.end() ||
            StatusOf(view, *earlier).text != StatusOf(view, request).text;
 }
 
 // Removes each acknowledged put that a later acknowledged put of the same key has replaced.
-void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
+void EraseReplacedWrites(Requests& requests) {
     std::set<std::string> later_keys;
     for (auto it = requests.end(); it != requests.begin();) {
-        const raft::sim::Request& request = **--it;
+        const Request& request = **--it;
         const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
         if (command != nullptr && command->operation.kind == raft::Operation::Kind::kPut &&
             !request.read_mode && request.status == raft::sim::RequestStatus::kDone &&
@@ -432,103 +457,104 @@ void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
     }
 }
 
-// `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
-// gone to one server. The card is placed beside that server, or else the one that answered last.
-RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
-    const Theme& theme = view.theme;
-    const auto first_sent = std::ranges::find_if(requests, [](const raft::sim::Request* candidate) {
-        return candidate->waiting() && candidate->was_sent;
-    });
-    const raft::sim::Request& current =
-        first_sent != requests.end() ? **first_sent : *requests.back();
-    const raft::NodeId server = view.cluster.Has(current.last_contacted_server)
-                                    ? current.last_contacted_server
-                                    : view.cluster.leader().value_or(NodeAt(0));
-    RingLabel label{{LabelSpec::Kind::kClient, SlotOf(view.cluster, server)},
-                    {},
-                    {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
-                    {},
-                    &current};
-    const PictureStyle& style = view.style;
-    if (!style.lists_finished_requests)
-        std::erase_if(requests, [&](const auto* candidate) {
-            return candidate != &current && !candidate->waiting();
-        });
-    EraseReplacedWrites(requests);
-    const std::size_t request_count = requests.size();
-    const std::size_t max_rows = style.lists_finished_requests ? 3 : 2;
-    while (requests.size() > max_rows && requests.front() != &current)
-        requests.erase(requests.begin());
-    requests.resize(std::min(requests.size(), max_rows));
-    const std::size_t omitted_count = request_count - requests.size();
+std::string CommandOf(const View& view, const Request& request) {
+    return Abbreviated(view.translator.Say(request.Name())) + SerialSuffix(view, request.serial);
+}
 
-    const std::string name = raft::PrintClient(current.client);
-    if (requests.size() == 1) {
-        const Line::Cell status = StatusOf(view, current);
-        label.lines = {{name + ": " + Abbreviated(view.translator.Say(current.Name())) +
-                            SerialSuffix(view, current.serial),
-                        theme.text, true},
-                       {status.text, status.color, true}};
-        label.lines.back().has_changed = HasNewStatus(view, current);
-        return label;
+// Returns "3 writes waiting", or "write x=1 waiting". REQUIRES: `waiting` is not empty.
+std::string WaitingText(const View& view, const Requests& waiting) {
+    if (waiting.size() == 1 && waiting[0]->is_generated_load) return view.Say(_("1 write waiting"));
+    if (waiting.size() == 1)
+        return CommandOf(view, *waiting[0]) + " " + view.Say(_("waiting", "a request"));
+    const auto is_read = [](const Request* request) { return request->read_mode.has_value(); };
+    const auto is_write = [](const Request* request) {
+        return std::get_if<raft::LogCommand>(request->payload.get()) != nullptr;
+    };
+    return view.translator.Say(std::ranges::all_of(waiting, is_write)  ? _("{n} writes waiting")
+                               : std::ranges::all_of(waiting, is_read) ? _("{n} reads waiting")
+                                                                       : _("{n} requests waiting"),
+                               {{"n", std::to_string(waiting.size())}});
+}
+
+// Returns a card's title, and the status of each of `listed`.
+std::vector<Line> RequestLines(const View& view, const Request& latest, const Requests& listed) {
+    const Color color = view.theme.text;
+    const std::string name = raft::PrintClient(latest.client);
+    if (listed.size() == 1) {
+        const Line::Cell status = StatusOf(view, *listed[0]);
+        return {{name + ": " + CommandOf(view, *listed[0]), color, true},
+                {.text = status.text,
+                 .color = status.color,
+                 .is_bold = true,
+                 .has_changed = HasNewStatus(view, *listed[0])}};
     }
-    label.lines = {
-        {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.text, true}};
-    for (const raft::sim::Request* request : requests) {
-        std::string command =
-            Abbreviated(view.translator.Say(request->Name())) + SerialSuffix(view, request->serial);
-        if (request->was_sent && request->last_contacted_server != server &&
-            view.cluster.Has(request->last_contacted_server))
-            command += " (" + view.translator.Server(request->last_contacted_server) + ")";
-        label.lines.push_back({command, theme.text, false, {StatusOf(view, *request)}});
-        label.lines.back().has_changed = HasNewStatus(view, *request);
+    std::vector<Line> lines{
+        {view.translator.Say(_("Client {client}"), {{"client", name}}), color, true}};
+    for (const Request* request : listed) {
+        std::string command = CommandOf(view, *request);
+        const raft::NodeId server = request->last_contacted_server;
+        if (request->was_sent && server != latest.last_contacted_server && view.cluster.Has(server))
+            command += " (" + view.translator.Server(server) + ")";
+        lines.push_back({command, color, false, {StatusOf(view, *request)}});
+        lines.back().has_changed = HasNewStatus(view, *request);
     }
-    if (omitted_count > 0) {
-        label.lines.push_back({view.translator.Say(_("and {n} more", "requests"),
-                                                   {{"n", std::to_string(omitted_count)}}),
-                               theme.text_muted});
+    return lines;
+}
+
+// Returns the card of a client. `requests` are its waiting and its recent ones, oldest first, and
+// not empty. If too many wait, the card counts them.
+RingLabel ClientLabel(const View& view, Requests requests) {
+    const Request* latest = requests.back();
+    const bool has_table = view.style.lists_finished_requests && !latest->is_generated_load;
+    const std::size_t rows_max = has_table ? 3 : 1;
+    Requests waiting;
+    std::ranges::copy_if(requests, std::back_inserter(waiting), &Request::waiting);
+    // A result of generated load would come and go many times per second.
+    const bool lists_latest = !latest->is_generated_load || waiting.empty();
+    const bool counts = !lists_latest || waiting.size() + (latest->waiting() ? 0 : 1) > rows_max;
+    std::erase_if(requests, [&](const Request* request) {
+        return request->waiting() ? counts : !has_table && !(request == latest && lists_latest);
+    });
+    EraseReplacedWrites(requests);
+    while (requests.size() > rows_max - (counts && has_table ? 1 : 0))
+        requests.erase(std::ranges::find(requests, false, &Request::waiting));
+
+    // In a session, the later requests wait for their turn.
+    const auto last_sent = std::find_if(waiting.rbegin(), waiting.rend(),
+                                        [](const Request* request) { return request->was_sent; });
+    if (last_sent != waiting.rend() && (latest->waiting() || !lists_latest)) latest = *last_sent;
+    const Theme& theme = view.theme;
+    RingLabel label{
+        .spec = {LabelSpec::Kind::kClient,
+                 SlotOf(view.cluster, view.cluster.leader().value_or(NodeAt(0)))},
+        .lines = RequestLines(view, *latest, requests),
+        .border = {waiting.empty() ? theme.text_muted : theme.accent, theme.normal_stroke},
+        .latest_request = latest};
+    if (counts) label.lines.push_back({WaitingText(view, waiting), theme.accent, true});
+    waiting.insert(waiting.begin(), latest);
+    for (const Request* request : waiting) {
+        const Slot slot = SlotOf(view.cluster, request->last_contacted_server);
+        if (slot != kNonServerSlot && std::ranges::count(label.contacted_slots, slot) == 0)
+            label.contacted_slots.push_back(slot);
     }
+    if (!label.contacted_slots.empty()) label.spec.owner = label.contacted_slots.front();
+    std::erase_if(label.contacted_slots, [&](Slot slot) { return IsHidden(view, NodeAt(slot)); });
     return label;
 }
 
-// A client that still waits for one server after it has asked another gets a card beside each.
-void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> requests,
-                       std::vector<RingLabel>& labels) {
-    const auto last_sent =
-        std::find_if(requests.rbegin(), requests.rend(),
-                     [](const raft::sim::Request* request) { return request->was_sent; });
-    const raft::NodeId latest_server =
-        last_sent == requests.rend() ? raft::NodeId{} : (*last_sent)->last_contacted_server;
-    std::map<raft::NodeId, std::vector<const raft::sim::Request*>> waiting_by_server;
-    std::erase_if(requests, [&](const raft::sim::Request* request) {
-        // Retries try each server in turn, and would put a card beside every crashed one.
-        const bool retries_crashed_server =
-            request->attempt_count > 1 && view.cluster.Has(request->last_contacted_server) &&
-            !view.cluster.server(request->last_contacted_server).up();
-        const bool waits_elsewhere = request->waiting() && request->was_sent &&
-                                     !retries_crashed_server &&
-                                     request->last_contacted_server != latest_server;
-        if (waits_elsewhere) waiting_by_server[request->last_contacted_server].push_back(request);
-        return waits_elsewhere;
-    });
-    labels.push_back(ClientLabel(view, std::move(requests)));
-    for (auto& [server, waiting] : waiting_by_server)
-        labels.push_back(ClientLabel(view, std::move(waiting)));
-}
-
 // Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
-bool PageNeeds(const View& view, const raft::sim::Request& request) {
+bool PageNeeds(const View& view, const Request& request) {
     if (view.style.keeps_clients_of_earlier_pages || !view.cluster.violations().empty())
         return true;
     // The earlier writes are needed to see why a result is wrong.
     return !request.read_mode &&
-           std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
+           std::ranges::any_of(view.cluster.requests(), [](const Request& other) {
                return other.is_stale || other.violates_linearizability;
            });
 }
 
 // Returns whether `request` finished a while ago, and no text or figure may refer to it.
-bool HasExpired(const View& view, const raft::sim::Request& request) {
+bool HasExpired(const View& view, const Request& request) {
     if (request.waiting() || view.style.keeps_finished) return false;
     const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
     const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
@@ -541,40 +567,50 @@ bool HasExpired(const View& view, const raft::sim::Request& request) {
            view.cluster.now() - finish_time > *duration;
 }
 
+// Returns the corner for the card of `client`. In print, where no message travels and nothing
+// moves, the card has none and stands beside its server.
+std::optional<std::size_t> CornerOf(const View& view, raft::ClientId client) {
+    if (!view.style.shows_client_messages) return std::nullopt;
+    return (raft::Number(client) - 1) % kCorners.size();
+}
+
 // Adds the most recently active clients, and says on the last one how many others there are.
 void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
-    // Under load there can be a thousand requests; older results would not be shown anyway.
-    constexpr std::size_t kScannedMax = 64;
-    constexpr std::size_t kClientsMax = 4;
-    const std::vector<raft::sim::Request>& all_requests = view.cluster.requests();
-    std::map<raft::ClientId, std::vector<const raft::sim::Request*>> requests_by_client;
+    std::map<raft::ClientId, Requests> requests_by_client;
     std::set<raft::ClientId> omitted_clients;
-    for (std::size_t age = 0; age < all_requests.size(); ++age) {
-        const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
-        const bool is_old_load = age >= kScannedMax && request.is_generated_load &&
-                                 !request.waiting() && !request.is_stale &&
-                                 !request.violates_linearizability && !view.style.keeps_finished;
-        if (is_old_load || request.is_implicit_registration ||
-            request.created_at < view.app_state.narration.first_shown_request_time)
+    const std::vector<Request>& all_requests = view.cluster.requests();
+    bool has_load_result = false;
+    for (auto request = all_requests.rbegin(); request != all_requests.rend(); ++request) {
+        // Generated load leaves a thousand results, of which only the latest can be shown.
+        if (request->is_generated_load && !request->waiting() &&
+            std::exchange(has_load_result, true))
             continue;
-        const bool is_listed = requests_by_client.contains(request.client);
-        if (!is_listed && (omitted_clients.contains(request.client) || HasExpired(view, request)))
+        if (request->is_implicit_registration ||
+            request->created_at < view.app_state.narration.first_shown_request_time)
             continue;
-        if (!is_listed && requests_by_client.size() == kClientsMax) {
-            omitted_clients.insert(request.client);
-        } else if (auto& client_requests = requests_by_client[request.client];
-                   client_requests.empty() || request.waiting() || view.style.keeps_finished ||
-                   age < kScannedMax) {
-            client_requests.push_back(&request);
+        if (const auto listed = requests_by_client.find(request->client);
+            listed != requests_by_client.end()) {
+            listed->second.push_back(&*request);
+            continue;
+        }
+        if (omitted_clients.contains(request->client) || HasExpired(view, *request)) continue;
+        const std::optional<std::size_t> corner = CornerOf(view, request->client);
+        const auto takes_corner = [&](const auto& other) {
+            return corner && corner == CornerOf(view, other.first);
+        };
+        if (requests_by_client.size() == kCorners.size() ||
+            std::ranges::any_of(requests_by_client, takes_corner)) {
+            omitted_clients.insert(request->client);
+        } else {
+            requests_by_client[request->client] = {&*request};
         }
     }
     const std::size_t old_label_count = labels.size();
-    for (const auto& [client, requests] : requests_by_client)
-        AddLabelsOfClient(view, {requests.rbegin(), requests.rend()}, labels);
-    std::erase_if(labels, [&](const RingLabel& label) {
-        return IsHidden(view, NodeAt(label.spec.owner)) ||
-               (label.latest_request != nullptr && HasExpired(view, *label.latest_request));
-    });
+    for (const auto& [client, requests] : requests_by_client) {
+        RingLabel label = ClientLabel(view, {requests.rbegin(), requests.rend()});
+        label.spec.corner = CornerOf(view, client);
+        if (!IsHidden(view, NodeAt(label.spec.owner))) labels.push_back(std::move(label));
+    }
     if (omitted_clients.empty() || labels.size() == old_label_count) return;
     labels.back().lines.push_back(
         {view.translator.Count(omitted_clients.size(), _("{n} more client"), _("{n} more clients")),
@@ -656,7 +692,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
     std::erase_if(labels, [](const RingLabel& label) { return label.lines.empty(); });
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
-    // "voted for" labels may shrink the ring only in a lesson, or along with clients or headings.
+    // Room is made for "voted for" labels only in a lesson, or along with clients or headings.
     const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
                            std::ranges::any_of(labels, [](const RingLabel& label) {
                                return label.spec.kind > LabelSpec::Kind::kCaption;
@@ -671,6 +707,35 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
         if (!label.lines.empty()) labels.push_back(std::move(label));
     }
     std::ranges::stable_sort(labels, {}, [](const RingLabel& label) { return label.spec.kind; });
+    return labels;
+}
+
+Vec2 CardSizeInEms(const View& view) {
+    return view.style.lists_finished_requests ? Vec2{12, 4} : kCardSize;
+}
+
+Vec2 SizeInEms(Canvas& canvas, const RingLabel& label, float font_size) {
+    const Vec2 half_ems = MeasureLabel(canvas, label, font_size).size * (2 / font_size);
+    return {std::ceil(half_ems.x) / 2, std::ceil(half_ems.y) / 2};
+}
+
+std::vector<LabelSpec> ExpectedLabelsOf(const View& view, Canvas& canvas, float font_size) {
+    std::vector<LabelSpec> labels;
+    if (const RingLabel card = TypicalStateLabel(view);
+        !card.lines.empty() && view.cluster.servers().size() <= kAllLabeledMax) {
+        for (const Slot slot : ShownSlots(view))
+            labels.push_back({LabelSpec::Kind::kState, slot, SizeInEms(canvas, card, font_size)});
+    }
+    // In a lesson on elections, a tally has the least room at the bottom right, by the hyperlinks.
+    if (view.Shows(ScreenPart::kVotes) && ExampleShows(view, ScreenPart::kVotes))
+        labels.push_back(
+            {LabelSpec::Kind::kCaption, (view.cluster.servers().size() - 1) / 2, {10, 3}});
+    // If the first card has room, then so does the second, at the top of the other side.
+    if (view.Shows(ScreenPart::kClients) || ExampleShows(view, ScreenPart::kClients)) {
+        // A lesson on sessions lists retries, with their serial numbers.
+        const Vec2 size = view.Shows(ScreenPart::kSessions) ? Vec2{15, 5} : kCardSize;
+        labels.push_back({.kind = LabelSpec::Kind::kClient, .size_in_ems = size, .corner = 0});
+    }
     return labels;
 }
 
@@ -699,6 +764,7 @@ LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_siz
     for (const float column : metrics.column_widths) table_width += column;
     metrics.size.x = std::max(metrics.size.x, table_width);
     if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font_size);
+    if (label.spec.corner) metrics.size.x = std::max(metrics.size.x, kCardSize.x * font_size);
     return metrics;
 }
 

@@ -38,7 +38,9 @@ struct RingLabel {
     Stroke border{.width = 0};  // Of a card and its line to the server; width 0 for other labels.
     std::vector<std::string> tooltip_lines{};
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
-    bool is_majority = false;                            // For the heading of a side.
+    // For a client: the servers that its card has lines to, beginning with that of this request.
+    std::vector<Slot> contacted_slots{};
+    bool is_majority = false;  // For the heading of a side.
 };
 
 // Returns whether the server leads, campaigns or is selected.
@@ -48,6 +50,12 @@ struct RingLabel {
 // servers get labels.
 [[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view,
                                                   const std::vector<Slot>& outsiders);
+// Returns the room that a client's card needs in its corner, in multiples of the font size.
+[[nodiscard]] Vec2 CardSizeInEms(const View& view);
+// Returns the labels that the ring leaves room for. They depend on the parts that the view shows,
+// and not on the moment.
+[[nodiscard]] std::vector<LabelSpec> ExpectedLabelsOf(const View& view, Canvas& canvas,
+                                                      float font_size);
 
 // The extent of a label, in pixels.
 struct LabelMetrics {
@@ -56,6 +64,9 @@ struct LabelMetrics {
 };
 
 [[nodiscard]] LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_size);
+// Returns `LabelSpec::size_in_ems`. It is rounded up to half an em, which keeps most changes of
+// text from changing the layout.
+[[nodiscard]] Vec2 SizeInEms(Canvas& canvas, const RingLabel& label, float font_size);
 // Draws `label` in `box`. The size of `box` and `column_widths` are those of `MeasureLabel`.
 void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& box, const std::vector<float>& column_widths);

@@ -21,6 +21,9 @@ constexpr float kRadiusForFont = 2.4F;  // The radius that text needs, divided b
 // With more servers, links are too many to curve around servers or to keep labels off.
 constexpr std::size_t kLinkedServersMax = 16;
 
+constexpr float kAreaMargin = 3;  // Between a label and the edge of the area, in pixels.
+constexpr std::array kFontShares{1.0F, 0.86F, 0.72F};  // Of the labels' full font size.
+
 // Distances between neighbors, in disc radii.
 constexpr float kWidestSpacing = 6;  // Any further room is left to the labels.
 constexpr float kRoomySpacing = 3.8F;
@@ -186,10 +189,16 @@ std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& cir
             DetailLevel::kSmall};
 }
 
+// Returns `share` of the labels' full font size.
+float LabelFontSize(const RingLayout& ring, const RingSpec& spec, float share) {
+    constexpr float kFontPerRadius = 0.34F;  // The font grows with the discs,
+    constexpr float kFontGrowthMax = 1.45F;  // up to this multiple of `min_font_size`.
+    return std::round(share * Clamp(kFontPerRadius * ring.node_radius, spec.min_font_size,
+                                    kFontGrowthMax * spec.min_font_size));
+}
+
 RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& seats,
                        Shrinkage shrinkage) {
-    constexpr float kFontPerRadius = 0.34F;  // The labels' font grows with the discs,
-    constexpr float kFontGrowthMax = 1.45F;  // up to this multiple of `min_font_size`.
     const Circle circle(spec, shrinkage.ring);
     RingLayout ring{.area = spec.area, .seats = seats, .hyperlink_area = spec.hyperlink_area};
     std::tie(ring.node_radius, ring.detail_level) = DiscSizeOf(spec, circle);
@@ -204,9 +213,7 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
     }
     ring.center = spec.area.center() - circle.middle() * ring.ring_radius;
     if (shrinkage.stays_at_top) ring.center.y -= spec.area.height() * (1 - shrinkage.ring) / 2;
-    ring.label_font_size =
-        std::round(shrinkage.font * Clamp(kFontPerRadius * ring.node_radius, spec.min_font_size,
-                                          kFontGrowthMax * spec.min_font_size));
+    ring.label_font_size = LabelFontSize(ring, spec, shrinkage.font);
     for (const std::size_t seat : seats) {
         const Vec2 outward = DirectionOfSeat(spec, static_cast<float>(seat));
         ring.outward_directions.push_back(outward);
@@ -229,7 +236,7 @@ std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
         if (detail == DetailLevel::kSmall && ring < 1) break;
         // A slightly smaller font costs less than moving the servers.
         for (const auto& [font, font_cost] :
-             {std::pair{1.0F, 0.0F}, {0.86F, 0.07F}, {0.72F, 0.4F}}) {
+             {std::pair{kFontShares[0], 0.0F}, {kFontShares[1], 0.07F}, {kFontShares[2], 0.4F}}) {
             const float cost = (1 - ring) +
                                font_cost * (spec.keeps_font_size ? kKeptFontWeight : 1.0F) +
                                (detail != full_size_detail ? kLostDetailCost : 0);
@@ -240,6 +247,19 @@ std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
     std::ranges::stable_sort(by_cost, {}, &std::pair<float, Shrinkage>::first);
     std::vector<Shrinkage> steps;
     for (const auto& [cost, step] : by_cost) steps.push_back(step);
+    return steps;
+}
+
+// Returns the steps for a ring whose size only `spec.expected_labels` decide.
+std::vector<Shrinkage> FontSteps(const RingSpec& spec) {
+    RingSpec usual = spec;
+    usual.labels = *std::exchange(usual.expected_labels, std::nullopt);
+    usual.custom_positions.clear();
+    usual.partition_sides.clear();
+    usual.hyperlink_area = spec.hyperlink_room;
+    const Shrinkage size = ShrinkSteps(usual)[LayOutRing(usual).shrink_step];
+    std::vector<Shrinkage> steps;
+    for (const float font : kFontShares) steps.push_back({size.ring, font, size.stays_at_top});
     return steps;
 }
 
@@ -461,6 +481,53 @@ std::vector<Post> PostsOf(const RingLayout& ring, const RingSpec& spec, const La
     return posts;
 }
 
+// Returns the box of `size` at `alignment` in `frame`, from (0, 0) for top left to (1, 1).
+Rect AlignedIn(const Rect& frame, Vec2 size, Vec2 alignment) {
+    const Vec2 slack = frame.max - frame.min - size;
+    const Vec2 start = frame.min + Vec2{slack.x * alignment.x, slack.y * alignment.y};
+    return {start, start + size};
+}
+
+// Returns whether a link, or a message on it, would pass through `box`.
+bool IsOnLink(const RingLayout& ring, const Rect& box) {
+    constexpr float kLinkClearance = 0.4F;  // In disc radii.
+    const std::vector<Vec2>& centers = ring.node_centers;
+    if (centers.size() > kLinkedServersMax && !ring.is_custom)
+        return Distance(ring.center, NearestIn(box, ring.center)) < ring.ring_radius;
+    const Rect lane_box = box.Inset(-kLinkClearance * ring.node_radius);
+    for (Slot a = 0; a < centers.size(); ++a) {
+        for (Slot b = a + 1; b < centers.size(); ++b) {
+            if (ClipSegment(centers[a], centers[b], lane_box)) return true;
+        }
+    }
+    return false;
+}
+
+// Returns the room for the card of `corner`, which depends on no label. Where a server takes the
+// corner itself, the room is further along the side.
+std::optional<Rect> RoomOfCorner(const RingLayout& ring, const RingSpec& spec, std::size_t corner) {
+    constexpr int kPlaces = 40;
+    const Rect servers = BoundsOf(ring.node_centers).Inset(-2 * ring.node_radius);
+    // Of the two cards on one side, the earlier chooses first.
+    const Rect taken = corner < 2 ? Rect{} : RoomOfCorner(ring, spec, 3 - corner).value_or(Rect{});
+    const Vec2 side = kCorners.at(corner);
+    for (const float share : kFontShares) {
+        const Vec2 size = spec.card_size_in_ems * LabelFontSize(ring, spec, share);
+        // In a large area, the corners are those of the ring's surroundings.
+        const Rect frame =
+            Intersection(ring.area.Inset(kAreaMargin), {servers.min - size, servers.max + size});
+        for (int i = 0; i <= kPlaces; ++i) {
+            const float y = std::lerp(side.y, 1 - side.y, static_cast<float>(i) / kPlaces);
+            const Rect room = AlignedIn(frame, size, {side.x, y});
+            if (!CoversServer(ring, room, kSideAreaRadius) && !IsOnLink(ring, room) &&
+                !room.Overlaps(spec.hyperlink_room) && !room.Overlaps(spec.omission_area) &&
+                !room.Overlaps(taken))
+                return room;
+        }
+    }
+    return std::nullopt;
+}
+
 // Gives the labels of a layout their places.
 class LabelPlaces {
   public:
@@ -473,10 +540,13 @@ class LabelPlaces {
         std::size_t missing_count = 0;
         ring_.omitted_count = 0;
         ring_.label_boxes.assign(spec_.labels.size(), std::nullopt);
+        for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
+            if (spec_.labels[i].corner) ring_.label_boxes[i] = PlaceInCorner(spec_.labels[i]);
+        }
         for (const bool is_optional : {false, true}) {
             for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
                 if (spec_.labels[i].is_optional != is_optional) continue;
-                ring_.label_boxes[i] = Place(spec_.labels[i], false);
+                if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], false);
                 if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], true);
                 if (!ring_.label_boxes[i] && !is_optional) missing_count += 1;
                 if (!ring_.label_boxes[i] && !spec_.labels[i].repeats_caption)
@@ -488,9 +558,7 @@ class LabelPlaces {
 
   private:
     static constexpr int kDirections = 24;
-    static constexpr int kOutwardPlaces = 19;      // The others point into the ring.
-    static constexpr float kAreaMargin = 3;        // In pixels.
-    static constexpr float kLinkClearance = 0.4F;  // In disc radii.
+    static constexpr int kOutwardPlaces = 19;  // The others point into the ring.
     // Any other server is at least this many times as far from a caption as its own server.
     static constexpr float kRivalRatio = 1.2F;
 
@@ -498,6 +566,7 @@ class LabelPlaces {
     // direction away from the ring. As a last resort, a label may point into the ring, and a
     // server's label may block the extension of a cut.
     std::optional<Rect> Place(const LabelSpec& label, bool is_last_resort) {
+        if (label.corner) return std::nullopt;
         if (spec_.is_compact && label.kind == LabelSpec::Kind::kCaption) {
             if (const std::optional<Rect> box = PlaceAboveOrBelow(label)) return box;
         }
@@ -536,6 +605,17 @@ class LabelPlaces {
         return std::nullopt;
     }
 
+    // A card that is larger than its room grows away from the corner.
+    std::optional<Rect> PlaceInCorner(const LabelSpec& card) {
+        const std::optional<Rect> room = RoomOfCorner(ring_, spec_, *card.corner);
+        if (!room) return std::nullopt;
+        const Rect box =
+            AlignedIn(*room, card.size_in_ems * ring_.label_font_size, kCorners.at(*card.corner));
+        if (!IsFree(ring_, box) || box.Overlaps(reserved_)) return std::nullopt;
+        card_lines_.push_back(LineOfCard(ring_, box, card.owner));
+        return box;
+    }
+
     // Above or below its server, a caption does not widen the picture.
     [[nodiscard]] std::optional<Rect> PlaceAboveOrBelow(const LabelSpec& label) const {
         const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
@@ -570,18 +650,10 @@ class LabelPlaces {
 
     // Returns whether a link, a message on it, or the line to a card would pass through `box`.
     [[nodiscard]] bool IsOnLine(const Rect& box) const {
-        const std::vector<Vec2>& centers = ring_.node_centers;
-        if (centers.size() > kLinkedServersMax && !ring_.is_custom)
-            return Distance(ring_.center, NearestIn(box, ring_.center)) < ring_.ring_radius;
-        const Rect lane_box = box.Inset(-kLinkClearance * ring_.node_radius);
-        for (Slot a = 0; a < centers.size(); ++a) {
-            for (Slot b = a + 1; b < centers.size(); ++b) {
-                if (ClipSegment(centers[a], centers[b], lane_box)) return true;
-            }
-        }
-        return std::ranges::any_of(card_lines_, [&](const Lane& line) {
-            return ClipSegment(line.from, line.to, box).has_value();
-        });
+        return IsOnLink(ring_, box) || std::ranges::any_of(card_lines_, [&](const Lane& line) {
+                   return std::ranges::any_of(PointsOf(line),
+                                              [&](Vec2 point) { return box.Contains(point); });
+               });
     }
 
     // Returns whether no other server, cut or label makes it unclear that `box` belongs to `post`.
@@ -736,7 +808,7 @@ RingLayout LayOutRing(const RingSpec& spec, std::size_t first_step) {
     const std::vector<std::size_t> seats =
         SeatsOf(spec.server_count,
                 spec.partition_sides.empty() ? spec.seating_sides : spec.partition_sides);
-    const std::vector<Shrinkage> steps = ShrinkSteps(spec);
+    const std::vector<Shrinkage> steps = spec.expected_labels ? FontSteps(spec) : ShrinkSteps(spec);
     RingLayout best;
     std::size_t fewest_faults = std::numeric_limits<std::size_t>::max();
     for (std::size_t i = 0; i < steps.size() && fewest_faults > 0; ++i) {
@@ -918,6 +990,37 @@ LanePoints PointsOf(const Lane& lane) {
 
 Lane LinkOf(const RingLayout& ring, Slot a, Slot b) {
     return {ring.node_centers[a], ring.node_centers[b], BendOf(ring, a, b)};
+}
+
+Lane LineOfCard(const RingLayout& ring, const Rect& card, Slot slot) {
+    constexpr int kBends = 32;  // A quarter of a disc radius apart, to either side.
+    const Vec2 server = ring.node_centers[slot];
+    Lane best{NearestIn(card, server), server};
+    if (ring.node_centers.size() > kLinkedServersMax) return best;
+    const float wanted_gap = kSideAreaRadius * ring.node_radius;
+    float widest_gap = 0;
+    for (int i = 0; i <= kBends && widest_gap < wanted_gap; ++i) {
+        const int bend = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
+        const Lane line{best.from, server, static_cast<float>(bend) * ring.node_radius / 4};
+        float gap = wanted_gap;
+        for (const Vec2 point : PointsOf(line)) {
+            if (!ring.area.Contains(point)) gap = 0;
+            for (const Vec2 other : ring.node_centers) {
+                if (other != server && Dot(point - other, point - other) < gap * gap)
+                    gap = Distance(point, other);
+            }
+        }
+        if (gap <= widest_gap) continue;
+        widest_gap = gap;
+        best = line;
+    }
+    return best;
+}
+
+Lane SectionOf(const Lane& lane, float start, float end) {
+    // A section of a parabola is a flatter parabola.
+    return {PointOn(lane, start), PointOn(lane, end),
+            lane.midpoint_offset * (end - start) * std::abs(end - start)};
 }
 
 Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {

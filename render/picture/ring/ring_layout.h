@@ -13,9 +13,13 @@
 
 namespace render::views {
 
+// The corners that hold the clients' cards, as fractions of the picture. The first two are
+// opposite, so that a partition is likely to run between them.
+inline constexpr std::array<Vec2, 4> kCorners{{{1, 0}, {0, 1}, {0, 0}, {1, 1}}};
+
 // A label that needs a place outside the ring.
 struct LabelSpec {
-    // Labels take their places in this order.
+    // Labels take their places in this order, after those that have a corner.
     enum class Kind : std::uint8_t {
         kState,    // A card with a server's state machine or disk.
         kCaption,  // Touches its server.
@@ -29,8 +33,10 @@ struct LabelSpec {
     // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
     bool repeats_caption = false;  // If so, it is never counted as omitted.
+    // The index in `kCorners` at which a client's card stays, whichever server is its owner.
+    std::optional<std::size_t> corner{};
 
-    [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading; }
+    [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading && !corner; }
     bool operator==(const LabelSpec&) const = default;
 };
 
@@ -45,6 +51,9 @@ struct RingSpec {
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
     bool keeps_font_size = false;     // The ring shrinks before the font does.
     std::vector<LabelSpec> labels{};  // Sorted by kind.
+    // If set, the ring leaves room for these in place of `labels`, which then move no server.
+    std::optional<std::vector<LabelSpec>> expected_labels{};
+    Vec2 card_size_in_ems{};  // The room that a card needs in its corner.
     // For print without a legend: small discs on a small circle, neither of which shrinks.
     bool is_compact = false;
     // Another panel's partition. It decides the seats if `partition_sides` is empty.
@@ -94,8 +103,9 @@ struct RingLayout {
 [[nodiscard]] std::vector<std::size_t> SeatsOf(std::size_t server_count,
                                                const std::vector<std::size_t>& sides);
 
-// Seats the servers on a circle, and gives each label the first free one of the places around its
-// server. If a label has none, the ring and the font shrink in steps, beginning with `first_step`.
+// Seats the servers on a circle, and gives each label its corner, or the first free one of the
+// places around its server. If a label has none, the font shrinks in steps, beginning with
+// `first_step`. Without `RingSpec::expected_labels`, so does the ring.
 // Custom positions apply unless a partition's sides would then have no straight line between them.
 [[nodiscard]] RingLayout LayOutRing(const RingSpec& spec, std::size_t first_step = 0);
 // Returns the layout at `fraction`, in [0, 1], of the way from `from` to `to`. No two servers
@@ -125,6 +135,12 @@ using LanePoints = std::array<Vec2, 17>;
 
 // Returns the center line of the link between two servers, from center to center.
 [[nodiscard]] Lane LinkOf(const RingLayout& ring, Slot a, Slot b);
+
+// Returns the line from the edge of a card to the center of server `slot`. It curves around the
+// other servers.
+[[nodiscard]] Lane LineOfCard(const RingLayout& ring, const Rect& card, Slot slot);
+// Returns the part of `lane` between two fractions of it. It runs backward if `end` < `start`.
+[[nodiscard]] Lane SectionOf(const Lane& lane, float start, float end);
 
 // Returns the path of a message from rim to rim, slightly right of the link so that opposing
 // messages pass each other. `kNonServerSlot` is a point beyond the servers.

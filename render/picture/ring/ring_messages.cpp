@@ -170,40 +170,39 @@ std::vector<Traveler> TravelersOf(const View& view) {
     return travelers;
 }
 
-// Returns the card of the client of `hop` if it stands beside the server of `hop`.
-const SceneLabel* CardOf(const View& view, const RingScene& scene,
-                         const raft::sim::ClientHop& hop) {
+// Returns the card of `client`, or null.
+const SceneLabel* CardOf(const RingScene& scene, raft::ClientId client) {
     const auto card = std::ranges::find_if(scene.labels, [&](const SceneLabel& label) {
         const raft::sim::Request* const request = label.content.latest_request;
-        return request != nullptr && request->client == hop.client &&
-               label.content.spec.owner == SlotOf(view.cluster, std::max(hop.from, hop.to));
+        return request != nullptr && request->client == client;
     });
     return card == scene.labels.end() ? nullptr : &*card;
 }
 
-// Returns the path between a server's rim and the client's card, or a point beside the server if
-// there is no card. The path ends where the message's symbol touches the card.
+// Returns the part of the line between a client's card and a server on which a message's symbol
+// covers neither. A client without a card is a point beside the server.
 Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::ClientHop& hop) {
+    constexpr float kLengthMax = 5;  // In disc radii. A faster symbol would be hard to follow.
     const RingLayout& ring = scene.layout;
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
     const Vec2 center = ring.node_centers[slot];
-    // Under load, cards change places while their messages fly, and would take those along.
-    const bool follows_card = !view.InPlay() || !raft::explain::IsUnderLoad(view.cluster);
-    const SceneLabel* const card = follows_card ? CardOf(view, scene, hop) : nullptr;
     const float margin = MessageSizeOf(scene) / 2 + 1;
-    const Vec2 goal =
-        card != nullptr
-            ? NearestIn(card->box, center)
-            : NearestIn(ring.area.Inset(margin),
-                        center + ring.outward_directions[slot] * (1.7F * ring.node_radius));
-    const Vec2 along = DirectionOn({center, goal}, 0);
-    const float gap =
-        card != nullptr ? margin / std::max({std::abs(along.x), std::abs(along.y), 0.7F}) : 0;
-    // The lane keeps a length, and so a direction, however near the card is.
-    const float length = std::max(Distance(center, goal) - gap, 3.0F);
-    const Vec2 client = center + along * length;
-    const Vec2 rim = center + along * std::min(ring.node_radius + margin, length - 2);
-    return hop.from == NodeId{} ? Lane{client, rim} : Lane{rim, client};
+    const SceneLabel* const card = CardOf(scene, hop.client);
+    const Vec2 beside = center + ring.outward_directions[slot] * (1.7F * ring.node_radius);
+    const Lane line = card != nullptr ? LineOfCard(ring, card->box, slot)
+                                      : Lane{NearestIn(ring.area.Inset(margin), beside), center};
+    const float length = std::max(Distance(line.from, line.to), 2.0F);
+    const float step = 2 / length;  // The lane is at least this long, so that it has a direction.
+    float start = 0;
+    while (card != nullptr && start < 0.5F &&
+           card->box.Inset(-margin).Contains(PointOn(line, start)))
+        start += step;
+    float end = 1;
+    while (end > start + 2 * step &&
+           Distance(PointOn(line, end), center) < ring.node_radius + margin)
+        end -= step;
+    start = std::max(start, end - kLengthMax * ring.node_radius / length);
+    return hop.from == NodeId{} ? SectionOf(line, start, end) : SectionOf(line, end, start);
 }
 
 // Returns the one path that all messages from server `sender` to `side` take, up to the cut.
@@ -264,8 +263,9 @@ class MessageGroups {
     [[nodiscard]] float FractionOf(const Traveler& traveler) const {
         // The simulator drops a message on a cut link when it is due. Until then it waits there.
         if (traveler.is_stopped) return std::min(2.5F * EasedProgress(traveler.progress), 1.0F);
-        if (!is_crowded_ || traveler.message == nullptr || traveler.is_held ||
-            traveler.rank <= Rank::kPointedAt)
+        // The line of a client is long, and easing would add to the speed in its middle.
+        if (traveler.message == nullptr) return traveler.progress;
+        if (!is_crowded_ || traveler.is_held || traveler.rank <= Rank::kPointedAt)
             return EasedProgress(traveler.progress);
         // A symbol for a whole link stands still, away from the requester, where all links meet.
         return raft::IsReply(raft::TypeOf(*traveler.message)) ? 0.15F : 0.6F;
@@ -340,7 +340,7 @@ class MessageGroups {
         const bool meets_partition =
             traveler.is_stopped && std::max(from, to) < sides.size() && sides[from] != sides[to];
         // Clients without a card share one lane.
-        const bool has_card = is_of_client && CardOf(view_, scene_, traveler.client_hop) != nullptr;
+        const bool has_card = is_of_client && CardOf(scene_, traveler.client_hop.client) != nullptr;
         const std::uint64_t client = has_card ? raft::Number(traveler.client_hop.client) : 0;
         const auto [found, is_new] = routes_.try_emplace(
             client << 18U | (from & 0xFFU) << 10U |
@@ -717,7 +717,10 @@ void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
     if (view.style.names_messages && scene.messages.size() <= kSpreadMax)
         AddNames(view, metrics, scene);
     for (const auto& [hop, cut_event] : view.cluster.network().client_cuts()) {
-        if (CardOf(view, scene, hop) == nullptr) continue;
+        const SceneLabel* const card = CardOf(scene, hop.client);
+        const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
+        if (card == nullptr || std::ranges::count(card->content.contacted_slots, slot) == 0)
+            continue;
         scene.client_cuts.push_back(LaneToClient(view, scene, hop));
     }
 }

@@ -129,15 +129,17 @@ void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
                link.is_cut_forward != link.is_cut_backward);
 }
 
-void PaintLabel(const View& view, Canvas& canvas, const RingLayout& ring, const SceneLabel& label) {
+// The line to the server that a client has asked last is the strongest.
+void PaintCardLines(const View& view, Canvas& canvas, const RingLayout& ring,
+                    const SceneLabel& label) {
     const RingLabel& content = label.content;
-    DrawRingLabel(view, canvas, content, ring.label_font_size, label.box, label.column_widths);
-    const raft::sim::Request* const request = content.latest_request;
-    if (request != nullptr) NoteShown(view, LegendMark::kClient);
-    const bool was_sent = request == nullptr || view.cluster.Has(request->last_contacted_server);
-    if (content.border.width <= 0 || !content.spec.is_beside_server() || !was_sent) return;
-    const Vec2 server = ring.node_centers[content.spec.owner];
-    canvas.Line(server, NearestIn(label.box, server), content.border);
+    if (content.spec.kind == LabelSpec::Kind::kState)
+        PaintLane(canvas, LineOfCard(ring, label.box, content.spec.owner), content.border);
+    for (const Slot slot : content.contacted_slots) {
+        Stroke stroke = content.border;
+        if (slot != content.spec.owner) stroke.width = view.theme.thin_stroke;
+        PaintLane(canvas, LineOfCard(ring, label.box, slot), stroke);
+    }
 }
 
 // Paints the banner of an injected bug, or else the modes.
@@ -259,7 +261,11 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
         if (link.is_drawn) PaintLinkSign(theme, canvas, ring, link);
         if (link.is_drawn && link.is_held) NoteShown(view, LegendMark::kPaused);
     }
-    for (const SceneLabel& label : scene.labels) PaintLabel(view, canvas, ring, label);
+    for (const SceneLabel& label : scene.labels) PaintCardLines(view, canvas, ring, label);
+    for (const auto& [content, box, column_widths] : scene.labels) {
+        DrawRingLabel(view, canvas, content, ring.label_font_size, box, column_widths);
+        if (content.latest_request != nullptr) NoteShown(view, LegendMark::kClient);
+    }
     for (const auto& [slot, placement, is_prominent] : scene.servers) {
         DrawServer(view, canvas, view.cluster.servers()[slot], placement);
         if (placement.is_faded) NoteShown(view, LegendMark::kFadedServer);

@@ -56,10 +56,13 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
     if (style.can_move_servers &&
         view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
         spec.custom_positions = view.ui.custom_server_positions;
-    // An election must move no server. Figures are laid out for all their labels in advance.
-    if (!style.shares_ring_layout)
+    // No label may move a server. Figures are laid out for all their labels in advance.
+    if (!style.shares_ring_layout) {
         spec.caption_room =
             std::min(kCaptionRoomEms * font_size, kCaptionRoomShareMax * area.width());
+        spec.expected_labels = ExpectedLabelsOf(view, metrics, font_size);
+    }
+    spec.card_size_in_ems = CardSizeInEms(view);
     const Rect inner = spec.area.Inset(view.theme.spacing.small);
     if (style.shows_controls) {
         // "Legend", and above it "Why no leader?" or "Reset layout".
@@ -168,7 +171,7 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
-// Puts each label in the part of its reserved box that is nearest to its server.
+// Puts each label in the part of its reserved box that is nearest to its server or its corner.
 void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
     const RingLayout& ring = scene.layout;
     for (std::size_t i = 0; i < labels.size(); ++i) {
@@ -179,10 +182,10 @@ void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene)
         if (!place) continue;
         LabelMetrics measured = MeasureLabel(metrics, labels[i], ring.label_font_size);
         const Vec2 half = measured.size * 0.5F;
-        const Vec2 center =
-            spec.is_beside_server()
-                ? NearestIn({place->min + half, place->max - half}, ring.node_centers[spec.owner])
-                : place->center();
+        const Vec2 goal = spec.corner               ? Lerp(ring.center, place->center(), 2)
+                          : spec.is_beside_server() ? ring.node_centers[spec.owner]
+                                                    : place->center();
+        const Vec2 center = NearestIn({place->min + half, place->max - half}, goal);
         scene.labels.push_back({std::move(labels[i]),
                                 {center - half, center + half},
                                 std::move(measured.column_widths)});
@@ -204,11 +207,8 @@ RingScene RingSceneOf(const View& view, Canvas& metrics, const Rect& area,
     scene.spec = RingSpecOf(view, metrics, area, scene);
     const std::vector<Slot> outsiders = OutsidersOf(view);
     std::vector<RingLabel> labels = RingLabelsOf(view, outsiders);
-    const float em = scene.spec.min_font_size;
     for (RingLabel& label : labels) {
-        // Rounding up to half an em keeps most changes of text from changing the layout.
-        const Vec2 half_ems = MeasureLabel(metrics, label, em).size * (2 / em);
-        label.spec.size_in_ems = {std::ceil(half_ems.x) / 2, std::ceil(half_ems.y) / 2};
+        label.spec.size_in_ems = SizeInEms(metrics, label, scene.spec.min_font_size);
         scene.spec.labels.push_back(label.spec);
     }
     scene.layout = lay_out(scene.spec);

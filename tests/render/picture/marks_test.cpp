@@ -631,7 +631,7 @@ TEST_CASE("marks: each message lies on its own link, and points at its receiver"
             CHECK_FALSE(box.Contains(tip));
             const Vec2 arrow =
                 DirectionOn({Lerp(head->corners.at(1), head->corners.at(2), 0.5F), tip}, 0);
-            CHECK(Dot(arrow, DirectionOn(one.lane, 0)) > 0.99F);
+            CHECK(Dot(arrow, DirectionOn(one.lane, one.fraction)) > 0.99F);
             // What a partition stops has one path to the cut, whoever its receiver is.
             if (one.message == nullptr ||
                 view.cluster.network().IsCut(one.message->from, one.message->to))

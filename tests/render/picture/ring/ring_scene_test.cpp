@@ -6,7 +6,9 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <random>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -328,6 +330,30 @@ RingScene SceneOf(HeadlessScreen& screen) {
     return scene;
 }
 
+// Checks the cards of `scene`. `places` has a point of each card that an earlier scene has shown.
+void CheckCards(const RingScene& scene, std::map<raft::ClientId, Vec2>& places) {
+    const RingLayout& ring = scene.layout;
+    std::set<raft::ClientId> clients;
+    for (const SceneLabel& card : scene.labels) {
+        const raft::sim::Request* const request = card.content.latest_request;
+        if (request == nullptr) continue;
+        CHECK(clients.insert(request->client).second);
+        // A card grows away from its corner.
+        const Vec2 corner = kCorners.at(card.content.spec.corner.value_or(0));
+        const Vec2 place =
+            card.box.min + Vec2{corner.x * card.box.width(), corner.y * card.box.height()};
+        const Vec2 first = places.emplace(request->client, place).first->second;
+        CHECK(Distance(first, place) < scene.spec.min_font_size);
+        if (request->was_sent)
+            CHECK(NodeAt(card.content.contacted_slots.at(0)) == request->last_contacted_server);
+        for (const Slot slot : card.content.contacted_slots) {
+            const Lane line = LineOfCard(ring, card.box, slot);
+            for (const Vec2 center : ring.node_centers)
+                CHECK((center == line.to || DistanceTo(line, center) > ring.node_radius));
+        }
+    }
+}
+
 std::vector<std::size_t> CountsOfSymbols(HeadlessScreen& screen) {
     std::vector<std::size_t> counts;
     for (const SceneMessage& one : SceneOf(screen).messages) counts.push_back(one.placement.count);
@@ -351,6 +377,41 @@ TEST_CASE("ring and logs: in random states, no text is covered or too small, and
              "\n", counts[5].example);
         const bool is_1280x720 = medium.window.x == 1280 && !medium.figure_area;
         CHECK((!is_1280x720 || 50 * counts[5].with_omissions <= counts[5].scenes));
+    }
+}
+
+TEST_CASE("ring scene: in random runs, the seats stay, and each client has one card in one place") {
+    for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(Scaled(84), 21); ++seed) {
+        std::mt19937_64 random(seed);
+        const std::uint64_t server_count = 3 + seed % 7;
+        HeadlessScreen screen(seed % 3 == 0 ? Vec2{390, 844} : Vec2{1280, 720});
+        screen.ui.in_present_mode = seed % 3 == 1;
+        screen.ui.show_disks = seed % 5 == 4;
+        std::string script = "cluster " + std::to_string(server_count) + "\nseed " +
+                             std::to_string(seed) + "\nset client-retry on\n";
+        screen.Play(script);
+        screen.Frame();
+        const Rect area = screen.Layout().main_view;
+        std::optional<RingLayout> first;
+        std::map<raft::ClientId, Vec2> places;
+        for (int step = 0; step < 12; ++step) {
+            INFO(script);
+            screen.Draw([&](const View& view) {
+                RecordingCanvas metrics;
+                const RingScene scene = RingSceneOf(view, metrics, area);
+                if (!first) first = scene.layout;
+                CHECK(scene.layout.node_radius == first->node_radius);
+                // Only a partition takes a server to another seat.
+                CHECK(std::ranges::is_permutation(scene.layout.node_centers, first->node_centers));
+                CheckCards(scene, places);
+            });
+            const std::string commands = step > 0        ? RandomStep(random, server_count)
+                                         : seed % 2 == 0 ? "run 400ms\nset loss 30%\nload 50/s\n"
+                                                         : "run 400ms\n";
+            TryToPlay(screen, commands);
+            script += commands;
+        }
+        CHECK((seed % 2 != 0 || !places.empty()));
     }
 }
 

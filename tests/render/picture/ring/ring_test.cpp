@@ -516,13 +516,9 @@ TEST_CASE("ring: a follower shows how much of a snapshot it has received") {
     CHECK(screen.ShowsTextOnStage("Partial snapshot: 4 B"));
 }
 
-TEST_CASE("ring: a client stands beside its server, and none is omitted silently") {
+TEST_CASE("ring: no client is omitted silently") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "get x from S4 mode local\nrun 1ms\n");
-    const RingLayout ring = screen.Ring();
-    const Rect client = ring.label_boxes.back().value();
-    const auto distance = [&](Vec2 node) { return Distance(node, NearestIn(client, node)); };
-    CHECK(*std::ranges::min_element(ring.node_centers, {}, distance) == ring.node_centers[3]);
     for (int i = 2; i <= 6; ++i)
         screen.Play("get x from S" + std::to_string(i - 1) + " as C" + std::to_string(i) +
                     " mode local\n");
@@ -530,15 +526,26 @@ TEST_CASE("ring: a client stands beside its server, and none is omitted silently
     CHECK(screen.ShowsTextOnStage("2 more clients"));
 }
 
-TEST_CASE("ring: a client that waits for one server and asks another stands beside both") {
+TEST_CASE("ring: a client that waits for one server and asks another shows both on its card") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 3\n" + std::string(kLed) +
              "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\nrun 100ms\n");
-    CHECK(screen.ShowsTextOnStage("C1: write x=1 waiting"));
-    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
+    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged write x=1 waiting"));
     Show(screen, "timeout S3\nrun 100ms\n");
     CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
+}
+
+TEST_CASE("ring: a client's card counts its waiting requests, and no others") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3\n" + std::string(kLed) +
+                     "load 100/s\nrun 300ms\ncrash S2\ncrash S3\nrun 90ms\n");
+    const auto count =
+        std::ranges::count_if(screen.history.cluster().requests(), &raft::sim::Request::waiting);
+    REQUIRE(count > 3);
+    CHECK(screen.ShowsTextOnStage("Client C1 " + std::to_string(count) + " writes waiting"));
+    Show(screen, "get x from S1\nrun 1ms\n");
+    CHECK(screen.ShowsTextOnStage("requests waiting"));
 }
 
 TEST_CASE("ring: labels that change in every frame do not stall the servers") {
