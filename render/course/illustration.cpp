@@ -16,6 +16,7 @@
 #include "render/picture/parts/log_row.h"
 #include "render/picture/parts/message_fields.h"
 #include "render/picture/parts/shapes.h"
+#include "render/picture/parts/tally.h"
 #include "render/picture/picture.h"
 #include "render/state/html_state.h"
 
@@ -223,6 +224,9 @@ std::optional<float> StackedRingHeight(const View& view, float height, float usu
     const auto rows = static_cast<float>(view.cluster.servers().size());
     const float line_height = view.theme.font_size.small;
     float logs_height = narration.played_server ? height / 2 : (rows * 1.4F + 2.4F) * line_height;
+    // The two tallies of a joint configuration; see `LessonLogsFitTallies`.
+    if (rows > 3 && view.style.tally_place == TallyPlace::kLogs)
+        logs_height += 2 * kTallyLineHeight * line_height;
     // The marks for nextIndex and matchIndex need two lines below each log, and the key.
     const float progress_height = (rows * 3.55F + 3.6F) * line_height;
     const bool shows_progress = narration.visible_parts && view.Shows(Part::kProgress);
