@@ -302,7 +302,8 @@ constexpr CommandSpec kPartitionCommand{
     .summary = _("Partitions the network into groups that cannot reach each other."),
     .example = "partition {S1 S2} {S3 S4 S5}",
     .details = _("Links within a group are healed in both directions, and all other links are "
-                 "cut.\nA server that is in no group is isolated."),
+                 "cut.\nA server that is in no group is isolated. One that is created later joins "
+                 "its leader's group."),
     .forms = {Form<PartitionArguments>()},
 };
 

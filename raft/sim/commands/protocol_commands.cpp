@@ -9,7 +9,9 @@
 #include <vector>
 
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
@@ -378,6 +380,25 @@ static bool WaitsForNoop(const Simulation& sim, const ChangeMembers& command) {
            JudgeApplicable(command.change, node.configuration()) == ChangeVerdict::kAccepted;
 }
 
+// Creates the servers up to `last`. During a partition they join the side of `leader`, or without
+// one the largest side. A server with links to all sides would end the partition.
+static Status CreateServers(Simulation& sim, NodeId last, std::optional<NodeId> leader) {
+    const std::vector<std::size_t> sides = PartitionSides(sim);
+    const auto first = static_cast<std::uint32_t>(sim.servers.size()) + 1;
+    sim.servers.MakeServersUpTo(sim, last);
+    if (sides.empty()) return Status::Ok();
+    const auto size_of = [&](std::size_t side) { return std::ranges::count(sides, side); };
+    const std::size_t side =
+        leader ? sides[Number(*leader) - 1] : std::ranges::max(sides, {}, size_of);
+    for (std::uint32_t created = first; created <= Number(last); ++created) {
+        for (std::uint32_t other = 1; other < first; ++other) {
+            const Cut link{NodeId{created}, NodeId{other}};
+            if (sides[other - 1] != side) RAFT_RETURN_IF_ERROR(link.Do(sim));
+        }
+    }
+    return Status::Ok();
+}
+
 Status ChangeMembers::Do(Simulation& sim) const {
     if (when_ready && via_server) return Refused(_("when-ready cannot be combined with via"));
     // A joining server may be new, provided that it takes the next unused id.
@@ -405,7 +426,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
     if (waits_for_noop || (when_ready && sim.ChangeWouldWait())) {
         RAFT_RETURN_IF_ERROR(Postpone(sim, *this));
         sim.Begin();
-        sim.servers.MakeServersUpTo(sim, last);
+        RAFT_RETURN_IF_ERROR(CreateServers(sim, last, sim.servers.leader()));
         if (waits_for_noop)
             sim.servers.Enqueue(sim, sim.servers[*sim.servers.leader()], Input::Kind::kChange,
                                 sim.command_event);
@@ -418,7 +439,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
     if (change.kind == ChangeKind::kAdd && !sim.options.catch_up_new_servers)
         resolved_change.kind = ChangeKind::kAddNow;
     RAFT_RETURN_IF_ERROR(StatusOfChange(node.JudgeChange(resolved_change), leader_id, change));
-    sim.servers.MakeServersUpTo(sim, last);
+    RAFT_RETURN_IF_ERROR(CreateServers(sim, last, leader_id));
     sim.servers.Enqueue(sim, sim.servers[leader_id], Input::Kind::kChange, sim.command_event)
         .change = std::make_shared<const MembershipChange>(resolved_change);
     return Status::Ok();
