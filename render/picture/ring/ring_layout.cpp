@@ -412,6 +412,17 @@ void ProlongCuts(RingLayout& ring, const std::vector<Lane>& tails, const Rect& o
     }
 }
 
+// Returns how far one gets on the way from `from` to `to` without coming within `gap` of a cut.
+Vec2 ShortOfCuts(const RingLayout& ring, Vec2 from, Vec2 to, float gap) {
+    constexpr float kTolerance = 0.1F;  // In pixels.
+    while (true) {
+        float step = Distance(from, to);
+        for (const Lane& cut : ring.cuts) step = std::min(step, DistanceTo(cut, from) - gap);
+        if (step < kTolerance) return from;
+        from = from + UnitVector(to - from) * step;
+    }
+}
+
 // Returns the convex `outline` around `middle` without what lies beyond a cut.
 Outline WithinCuts(const RingLayout& ring, const Outline& outline, Vec2 middle) {
     const float gap = 0.1F * ring.node_radius;
@@ -422,8 +433,7 @@ Outline WithinCuts(const RingLayout& ring, const Outline& outline, Vec2 middle) 
         for (int step = 0; step < step_count; ++step) {
             const Vec2 point =
                 Lerp(outline[i], next, static_cast<float>(step) / static_cast<float>(step_count));
-            result.push_back(middle +
-                             UnitVector(point - middle) * DistanceToCut(ring, middle, point, gap));
+            result.push_back(ShortOfCuts(ring, middle, point, gap));
         }
     }
     return result;
@@ -1042,16 +1052,13 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
             link.midpoint_offset * remaining_fraction * remaining_fraction};
 }
 
-float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to, float gap) {
+float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to) {
     const Vec2 along = UnitVector(to - from);
     float distance = Distance(from, to);
     for (const Lane& cut : ring.cuts) {
+        if (!Crosses(cut, from, to)) continue;
         const Vec2 normal = RightOf(cut);
-        // The gap is measured across the cut, and so is longer along a slanting ray.
-        const float slant_gap = gap / std::max(std::abs(Dot(along, normal)), 0.15F);
-        if (!Crosses(cut, from, to + along * slant_gap)) continue;
-        distance =
-            std::min(distance, Dot(cut.from - from, normal) / Dot(along, normal) - slant_gap);
+        distance = std::min(distance, Dot(cut.from - from, normal) / Dot(along, normal));
     }
     return distance;
 }

@@ -146,8 +146,8 @@ using LanePoints = std::array<Vec2, 17>;
 // messages pass each other. `kNonServerSlot` is a point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
-// Returns how far one can go from `from` toward `to` and stay `gap` away from any cut ahead.
-[[nodiscard]] float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to, float gap = 0);
+// Returns how far one can go from `from` toward `to` without crossing a cut.
+[[nodiscard]] float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to);
 
 // Returns the fraction of its lane that a message has covered at `progress`, in [0, 1]. The motion
 // eases in and out but is monotonic, so messages on a lane keep their order.

@@ -449,4 +449,28 @@ TEST_CASE("areas: a side has one, and no cut runs through it") {
     }
 }
 
+TEST_CASE("areas: the outline around all servers but one has no spike") {
+    for (std::size_t run = 0; run < 140; ++run) {
+        CAPTURE(run);
+        Sides sides(3 + run % 7, 0);
+        const Slot isolated = 1 + run / 7 % (sides.size() - 1);
+        sides[isolated] = isolated;
+        const RingLayout ring =
+            LayOutRing({.area = {{0, 0}, {700, 260 + 3 * static_cast<float>(run)}},
+                        .server_count = sides.size(),
+                        .partition_sides = sides,
+                        .prefers_large_discs = run % 2 == 0,
+                        .has_areas = true});
+        Outline outline = ring.areas.at(0).at(0);
+        outline.insert(outline.end(), {outline[0], outline[1]});
+        float least_cosine = 1;
+        for (std::size_t i = 2; i < outline.size(); ++i) {
+            least_cosine =
+                std::min(least_cosine, Dot(DirectionOn({outline[i - 2], outline[i - 1]}, 0),
+                                           DirectionOn({outline[i - 1], outline[i]}, 0)));
+        }
+        CHECK(least_cosine > -0.3F);  // It turns by little more than a right angle.
+    }
+}
+
 }  // namespace render::views::ring_layout_test
