@@ -287,11 +287,11 @@ void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float co
 }
 
 void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
-               bool has_changed) {
+               bool has_changed, float margin_ems) {
     if (has_changed && !text.empty()) {
         const float width = canvas.MeasureText(text, style).x;
         const Vec2 left = at - Vec2{width * AlignFraction(style.align), 0};
-        const Vec2 padding = Vec2{0.18F, 0.52F} * style.size;
+        const Vec2 padding = Vec2{margin_ems, 0.55F} * style.size;
         HighlightChange(view, canvas, {left - padding, left + Vec2{width, 0} + padding},
                         style.size / 4);
         style.color = view.theme.text;

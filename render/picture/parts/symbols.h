@@ -122,9 +122,10 @@ Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol
 
 // Marks `box` as changed by the latest step. Call it before drawing the changed content.
 void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float corner_radius);
-// Draws `text`, on the highlight if it `has_changed`.
+// Draws `text`, on the highlight if it `has_changed`. The highlight's default margin at each end
+// fits in the space between two values.
 void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
-               bool has_changed);
+               bool has_changed, float margin_ems = 0.18F);
 
 // Draws the pointer around `box`: at what a page is about, what it asks the student to click, or
 // what the user has selected.

@@ -39,6 +39,7 @@ constexpr float kLabelGaugeWidthMin = 6;
 // Of a client's card with two lines. It is never narrower, so that a new text does not resize it.
 constexpr Vec2 kCardSize{9, 3};
 constexpr float kColumnGap = 0.55F;
+constexpr float kHighlightMargin = 0.38F;
 
 TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
     return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
@@ -60,7 +61,7 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
     DrawValue(view, canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
               LabelStyle(line.is_bold, font_size, line.color,
                          is_table_row ? Align::kLeft : Align::kCenter),
-              line.has_changed && !is_table_row);
+              line.has_changed && !is_table_row, kHighlightMargin);
     float right = bounds.max.x;
     for (const float column : column_widths) right -= column;
     for (std::size_t i = 0; i < line.cells.size(); ++i) {

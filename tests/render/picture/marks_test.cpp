@@ -608,6 +608,24 @@ TEST_CASE_FIXTURE(SteppedScreen, "state: only the value that has changed is high
     });
 }
 
+TEST_CASE("marks: a highlighted label has a margin around its words") {
+    int label_count = 0;
+    ForEachRandomStep([&](const View& view, const Picture& picture) {
+        const float font_size = picture.ring.layout.label_font_size;
+        for (const SceneLabel& label : picture.ring.labels) {
+            const RingLabel::Line& line = label.content.lines.front();
+            if (!line.has_changed || line.tally || !line.cells.empty()) continue;
+            RecordingCanvas paper;
+            DrawRingLabel(view, paper, label.content, font_size, label.box, label.column_widths);
+            const Rect highlight = paper.First(ShapeKind::kFill, kTheme.change_fill).bounds;
+            const Rect words = paper.First(ShapeKind::kText, kTheme.text).bounds;
+            CHECK(words.min.x - highlight.min.x > font_size / 3);
+            label_count += 1;
+        }
+    });
+    CHECK(label_count > 10);
+}
+
 // ---- Messages and the legend ----
 
 TEST_CASE_FIXTURE(SteppedScreen, "marks: after a heartbeat, the leader shows who has answered") {
