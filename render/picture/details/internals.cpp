@@ -169,7 +169,7 @@ constexpr float kInternalsButtonGap = 6;
 constexpr float kInternalsCardHeightMin = 74;  // Enough for two lines.
 
 InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
-    constexpr float kLeftShare = 0.575F;  // Of the width, for the queue, the node and the controls.
+    constexpr float kLeftShare = 0.555F;  // Of the width, for the queue, the node and the controls.
     constexpr float kCardRowGap = 22;     // Between the two rows of cards below the Ready.
     InternalsLayout out;
     out.is_block_diagram = true;
@@ -200,25 +200,27 @@ InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
                 {split_x, top + upper_height}};
     out.ready = {{split_x + arrow_width, top}, {content_area.max.x, top + upper_height}};
 
-    const float width = (out.ready.width() - 2 * gap) / 3;
+    // The cards use all the width that the controls leave, since their titles need it.
+    const float left = split_x + gap;
+    const float card_gap = kInternalsGap * scale;
     const float y = out.ready.max.y + 28 * scale;
     const float height = (bottom - y - kCardRowGap * scale) / 2;
-    const auto box = [&](int column, int row) -> Rect {
-        const Vec2 corner{out.ready.min.x + static_cast<float>(column) * (width + gap),
-                          y + static_cast<float>(row) * (height + kCardRowGap * scale)};
-        return {corner, corner + Vec2{width, height}};
+    const auto box = [&](float column, float column_count, float row) -> Rect {
+        const float pitch = (content_area.max.x - left + card_gap) / column_count;
+        const Vec2 corner{left + column * pitch, y + row * (height + kCardRowGap * scale)};
+        return {corner, corner + Vec2{pitch - card_gap, height}};
     };
-    out.disk = box(0, 0);
-    out.network = box(1, 0);
-    out.apply = box(2, 0);
-    out.client = box(1, 1);
-    out.machine = box(2, 1);
+    out.disk = box(0, 3, 0);
+    out.network = box(1, 3, 0);
+    out.apply = box(2, 3, 0);
+    out.client = box(0, 2, 1);
+    out.machine = box(1, 2, 1);
     return out;
 }
 
 // Lays out as many cards as fit, in rows. Returns the bottom y.
 float PlaceInRows(std::span<Rect* const> boxes, const Rect& bounds, float scale) {
-    constexpr float kCardWidthMin = 99;
+    constexpr float kCardWidthMin = 108;   // Enough for every title.
     constexpr float kCardHeightMax = 112;  // Enough for five lines.
     const float gap = kInternalsGap * scale;
     const auto max_columns =
@@ -626,7 +628,8 @@ class InternalsServer {
             if (has_head) DrawArrowHead(canvas_, from, to, 6 * theme_.scale, 0.6F, color);
         };
         const auto down = [&](const Rect& from, const Rect& to, bool highlighted) {
-            arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, highlighted);
+            const float x = (from.width() < to.width() ? from : to).center().x;
+            arrow({x, from.max.y}, {x, to.min.y}, highlighted);
         };
         const InternalsLayout& layout = layout_;
         const float y = layout.queue.center().y;

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/shell/gui.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/time_commands.h"
@@ -148,6 +149,20 @@ TEST_CASE("inside: no text overlaps and the buttons are visible, at any size") {
             CHECK(FindItem(screen, {{0, 0}, size}, {"###internals-action-0"}));
             CHECK(FindItem(screen, {{0, 0}, size}, {"###internals-action-2"}));
         }
+    }
+}
+
+TEST_CASE("inside: the titles of the cards are whole, at any width") {
+    for (int width = 1100; width <= 1700; width += 20) {
+        CAPTURE(width);
+        HeadlessScreen screen({static_cast<float>(width), 810});
+        screen.fonts = app::shell::LoadFonts(1);
+        screen.Play(kAsked);
+        screen.ui.stage_view = ViewById("internals");
+        screen.Frame();
+        screen.Frame();
+        CHECK(screen.ShowsTextOnStage("Apply queue"));
+        CHECK(screen.ShowsTextOnStage("State machine"));
     }
 }
 
