@@ -96,25 +96,25 @@ std::vector<LegendRow> MessageRows(const View& view) {
             placement.center = at;
             placement.size = kExampleSize * theme.scale;
             placement.direction = {1, 0};
-            placement.command_font_size = theme.font_size.tiny;
+            const float room = kExampleBox.x * theme.scale;
+            FitLabel(canvas, symbol, theme.font_size.tiny, room, room, placement);
             DrawMessage(canvas, theme, symbol, placement);
         };
     };
     const raft::Term term = ColorTermOf(view, std::max<raft::Term>(view.cluster.highest_term(), 1));
     const MessageSymbol vote{.type = Type::kRequestVote, .term = term, .candidate = "S1"};
     const MessageSymbol plain{.term = term};
-    const MessageSymbol entries{.term = term, .cells = {{.term = term, .label = "x=1"}}};
+    const MessageSymbol entries{.term = term, .labels = {MessageLabel{"x=1"}}};
     return {
         {kVoteRequest, _("RequestVote, with its candidate"), message(vote)},
         {kPreVote, _("PreVote, with its candidate"),
          message({.type = Type::kPreVote, .term = term, .candidate = "S1"})},
-        {kEntries, _("AppendEntries, with its entries"),
-         message(view.Shows(raft::sim::ScreenPart::kTerms) ? entries : plain)},
+        {kEntries, _("AppendEntries, with its command or its number of entries"), message(entries)},
         {kHeartbeat, _("Heartbeat"), message({.term = term, .is_routine = true})},
         {kSnapshot, _("InstallSnapshot, with its snapshot"),
          message({.type = Type::kInstallSnapshot,
                   .term = term,
-                  .snapshot = BlockOf(view, {.term = term, .index = 5})})},
+                  .labels = {MessageLabel{view.Say(_("snapshot"))}}})},
         {kReadIndex, _("ReadIndex: a follower asks what it must apply before a read"),
          message({Type::kReadIndex, term})},
         {kTimeoutNow, _("TimeoutNow: a leadership transfer"), message({Type::kTimeoutNow, term})},
@@ -126,7 +126,8 @@ std::vector<LegendRow> MessageRows(const View& view) {
          message({.client_type = raft::sim::ClientMessageType::kRequest})},
         {kLostMessage, _("A lost message"), message(plain, {.fade_fraction = 0.4F, .lost = true})},
         {kHeldMessage, _("A held message"), message(plain, {.held = true})},
-        {kMessageCount, _("Three messages in one place"), message(plain, {.count = 3})}};
+        {kMessageCount, _("Several messages in one place form a stack, or show their number."),
+         message(plain, {.count = 3})}};
 }
 
 std::vector<LegendRow> ServerRows(const Theme& theme) {
@@ -151,6 +152,7 @@ std::vector<LegendRow> ServerRows(const Theme& theme) {
         {kTimer, _("The arc around a server is the time left on its election timer.")},
         {kFadedServer, _("A faded server is not a member of the cluster.")},
         {kCut, _("A red zigzag is a partition, or a cut link.")},
+        {kLossyLink, _("A dashed red link loses messages at random.")},
         {kClient, _("C1 and C2 are clients, each with a line to the server that it has asked.")}};
 }
 

@@ -343,13 +343,17 @@ std::string MessageText(const View& view, const raft::Message& message,
     if (raft::sim::HasStatedSize(message))
         AppendPhrase(view, fields, raft::sim::PrintSize(raft::sim::PayloadSize(message)));
     AppendClause(view, text, fields);
+    const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+    if (append == nullptr || !view.Shows(ScreenPart::kTerms)) return text;
+    constexpr std::size_t kListedMax = 3;
     std::string terms;
     std::string commands;
-    for (const EntryCell& cell : symbol.cells) {
+    for (std::size_t i = 0; i < std::min(append->entries.size(), kListedMax); ++i) {
+        const EntryCell cell = CellOf(view, append->entries[i]);
         AppendPhrase(view, terms, std::to_string(cell.term));
-        if (!cell.label.empty()) AppendPhrase(view, commands, cell.label);
+        if (!cell.label.empty() && ShowsCommands(view)) AppendPhrase(view, commands, cell.label);
     }
-    if (symbol.has_more_entries) AppendPhrase(view, terms, "…");
+    if (append->entries.size() > kListedMax) AppendPhrase(view, terms, "…");
     if (!commands.empty())
         AppendClause(view, text, Labeled(view, view.Say(_("its entries")), commands));
     if (!terms.empty())

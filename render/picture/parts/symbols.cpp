@@ -14,17 +14,15 @@ namespace render::views {
 
 namespace {
 
-constexpr float kRoutineScale = 0.62F;  // Of a heartbeat and its reply.
-constexpr float kTipLength = 0.36F;     // Beyond the body of a message, divided by its size.
-// An entry and a snapshot in a message with room for commands, in multiples of their font size.
-constexpr Vec2 kCarriedEntrySize{3.3F, 2.6F};
-constexpr Vec2 kCarriedSnapshotSize{4.6F, 2.6F};
+constexpr float kRoutineScale = 0.62F;    // Of a heartbeat and its reply.
+constexpr float kTipLength = 0.36F;       // Beyond the body of a message, divided by its size.
+constexpr float kLabelLinePitch = 0.92F;  // In font sizes.
 
 // Returns `theme` with the colors of symbols moved toward the background.
 Theme FadedTheme(Theme theme, float fade_fraction) {
     if (fade_fraction <= 0) return theme;
-    for (Color* color : {&theme.text, &theme.text_on_term, &theme.text_muted, &theme.alarm,
-                         &theme.accent, &theme.panel_fill, &theme.down_fill})
+    for (Color* color :
+         {&theme.text, &theme.text_muted, &theme.alarm, &theme.accent, &theme.panel_fill})
         *color = Mix(*color, theme.stage_fill, fade_fraction);
     for (TermHue& hue : theme.term_hues)
         hue = {Mix(hue.fill, theme.stage_fill, fade_fraction),
@@ -32,47 +30,74 @@ Theme FadedTheme(Theme theme, float fade_fraction) {
     return theme;
 }
 
-// Returns the size of each entry that `symbol` carries.
-Vec2 CellSizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
-    const bool has_commands = std::ranges::any_of(
-        symbol.cells, [](const EntryCell& cell) { return !cell.label.empty(); });
-    if (has_commands && placement.command_font_size > 0)
-        return kCarriedEntrySize * placement.command_font_size;
-    return Vec2{symbol.cells.back().term < 10 ? 1 : 1.25F, 1} * placement.size;
-}
-
-// Draws the entries of an AppendEntries side by side in `bounds`.
-void DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
-                      const MessagePlacement& placement, const Rect& bounds) {
-    const Vec2 cell_size = CellSizeOf(symbol, placement);
-    const float size = cell_size.y;
-    // Further entries are a stack behind the last cell.
-    if (symbol.has_more_entries) {
-        const Vec2 end = bounds.max + Vec2{0.2F, -0.12F} * size;
-        const TermHue& hue = theme.Term(HueOf(symbol.cells.back().term));
-        FramedRect(canvas, {end - cell_size, end}, size * 0.12F, hue.fill,
-                   {hue.outline, theme.thin_stroke});
+// Adds the labels of a message that carries `entries`. REQUIRES: there are some.
+void NameEntries(const View& view, const raft::Entries& entries, MessageSymbol& symbol) {
+    constexpr std::size_t kCommandBytesMax = 9;  // A longer one would flatten the drop.
+    std::vector<MessageLabel>& labels = symbol.labels;
+    const bool has_commands = ShowsCommands(view) && !entries[0].is_bare();
+    if (has_commands && entries.size() == 1) {
+        const EntryCell cell = CellOf(view, entries[0]);
+        if (cell.label.size() <= kCommandBytesMax) labels.push_back({cell.label});
+        if (!cell.short_label.empty()) labels.push_back({cell.short_label});
     }
-    Vec2 corner = bounds.min;
-    for (const EntryCell& cell : symbol.cells) {
-        DrawEntry(canvas, theme, cell, {corner, corner + cell_size},
-                  {.size = placement.command_font_size});
-        corner.x += cell_size.x;
+    const std::string count =
+        view.translator.Count(entries.size(), _("{n} entry"), _("{n} entries"));
+    const raft::Term first = entries[0].term;  // 0 if an imported trace does not show it.
+    const raft::Term last = entries[entries.size() - 1].term;
+    // The message's color already gives the term of a new command.
+    if (view.Shows(raft::sim::ScreenPart::kTerms) && first != 0 &&
+        (first != symbol.term || !has_commands)) {
+        const std::string terms =
+            first == last ? view.translator.Say(_("term {term}"), {{"term", std::to_string(first)}})
+                          : view.translator.Say(_("terms {a}–{b}"), {{"a", std::to_string(first)},
+                                                                     {"b", std::to_string(last)}});
+        labels.insert(labels.begin(), {terms, labels.empty() ? count : labels[0][0]});
+        if (first == last && first != symbol.term) symbol.older_term = first;
     }
+    // Two short lines keep the drop round.
+    const std::size_t space = count.find(' ');
+    labels.push_back({count.substr(0, space), count.substr(space + 1)});
 }
 
-bool IsDrop(const MessageSymbol& symbol) {
-    return symbol.cells.empty() && !symbol.snapshot && !symbol.client_type;
+// Returns the length of `v` in radii of an ellipse with the half axes `half`.
+float InRadii(Vec2 v, Vec2 half) {
+    return Distance({}, {v.x / half.x, v.y / half.y});
 }
 
-// Fills a circle, and the corner between its tangents from `tip`.
-void FillDrop(Canvas& canvas, Vec2 center, float radius, Vec2 tip, Color color) {
-    canvas.Disc(center, radius, color);
-    if (tip == Vec2{}) return;
-    const float cosine = radius / Distance({}, tip);
-    const Vec2 base = center + tip * (cosine * cosine);
-    const Vec2 side = Vec2{-tip.y, tip.x} * (cosine * std::sqrt(1 - cosine * cosine));
-    canvas.Polygon(std::array{center + tip, base + side, base - side}, color);
+// Fills an ellipse with the half axes `half`, and the corner between its tangents from `tip`.
+void FillDrop(Canvas& canvas, Vec2 center, Vec2 half, Vec2 tip, Color color) {
+    // Small drops come in hundreds, and look round with fewer segments.
+    constexpr std::size_t kSegmentsMax = 32;
+    const auto count = Clamp(static_cast<std::size_t>(2 * half.x), std::size_t{8}, kSegmentsMax);
+    const float opening = std::acos(1 / std::max(InRadii(tip, half), 1.0F));
+    const float start = std::atan2(tip.y / half.y, tip.x / half.x) + opening;
+    const float step = 2 * (kPi - opening) / static_cast<float>(count);
+    const Vec2 turn{std::cos(step), std::sin(step)};
+    Vec2 at{std::cos(start), std::sin(start)};  // On the unit circle.
+    std::array<Vec2, kSegmentsMax + 2> outline{center + tip};
+    for (std::size_t i = 1; i <= count + 1; ++i) {
+        outline.at(i) = center + Vec2{half.x * at.x, half.y * at.y};
+        at = at * turn.x + Vec2{-at.y, at.x} * turn.y;
+    }
+    canvas.Polygon(std::span(outline).first(count + 2).subspan(tip == Vec2{} ? 2 : 0), color);
+}
+
+// Returns whether several messages show their number, instead of forming a stack. Beside entries,
+// even those of a passing message, a number would read as theirs.
+bool HasBadge(const MessageSymbol& symbol, const MessagePlacement& placement) {
+    return symbol.client_type ||
+           (placement.held && symbol.labels.empty() && MarkOf(symbol) != LegendMark::kEntries);
+}
+
+void DrawLabel(Canvas& canvas, const MessagePlacement& placement, Color ink) {
+    const MessageLabel& lines = placement.label;
+    const float pitch = kLabelLinePitch * placement.label_font_size;
+    Vec2 at = placement.center - Vec2{0, pitch * static_cast<float>(lines.size() - 1) / 2};
+    for (const std::string& line : lines) {
+        DrawWithSubscripts(canvas, at, line,
+                           {ink, placement.label_font_size, FontKind::kSemiBold, Align::kCenter});
+        at.y += pitch;
+    }
 }
 
 void DrawCheckOrCross(Canvas& canvas, bool is_check, Vec2 center, float size, Color color) {
@@ -84,22 +109,40 @@ void DrawCheckOrCross(Canvas& canvas, bool is_check, Vec2 center, float size, Co
     for (const float y : {-0.19F, 0.19F}) canvas.Line(at(-0.19F, y), at(0.19F, -y), stroke);
 }
 
-// Draws a message that carries no entries, with a sign for its kind or its answer.
+// Draws a message between servers, with its label, or a sign for its kind or its answer.
 void DrawDrop(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
               const MessagePlacement& placement) {
     const Vec2 center = placement.center;
-    const float size = SizeOf(symbol, placement).x;
+    const Vec2 half = SizeOf(symbol, placement) * 0.5F;
+    const float size = 2 * half.x;
     const Vec2 tip = TipOf(symbol, placement);
     const Color hue = theme.Term(HueOf(symbol.term)).outline;
-    FillDrop(canvas, center, size / 2, tip, hue);
+    if (placement.count > 1 && !HasBadge(symbol, placement)) {
+        const Vec2 step = placement.direction * (-0.1F * placement.size);
+        FillDrop(canvas, center + step * 2, half, {}, hue);
+        FillDrop(canvas, center + step, half, {}, theme.stage_fill);
+    }
+    FillDrop(canvas, center, half, tip, hue);
     // A pre-vote is hollow too, since it changes nothing.
     const bool is_hollow = raft::IsReply(symbol.type) || symbol.type == raft::MessageType::kPreVote;
     if (is_hollow) {
         const float share = 1 - std::max(0.15F, 2 * theme.thin_stroke / placement.size);
-        FillDrop(canvas, center, size / 2 * share, tip * share, theme.panel_fill);
+        FillDrop(canvas, center, half * share, tip * share, theme.panel_fill);
     }
     const Color ink = is_hollow ? hue : theme.panel_fill;
-    if (raft::IsReply(symbol.type)) {
+    if (!placement.label.empty()) {
+        // Old entries keep their color. On a faded message, only dark words are legible.
+        const bool is_tinted = symbol.older_term != 0 || placement.lost;
+        const Vec2 core = half - Vec2{1, 1} * theme.normal_stroke;
+        if (is_tinted)
+            FillDrop(
+                canvas, center, core, tip * (1 - 1.5F * theme.normal_stroke / half.y),
+                theme.Term(HueOf(symbol.older_term != 0 ? symbol.older_term : symbol.term)).fill);
+        DrawLabel(canvas, placement, is_tinted ? theme.text_on_term : ink);
+    } else if (!symbol.labels.empty()) {
+        DrawIcon(canvas, MarkOf(symbol) == LegendMark::kSnapshot ? Icon::kCamera : Icon::kLog,
+                 center, size * 0.6F, ink);
+    } else if (raft::IsReply(symbol.type)) {
         DrawCheckOrCross(canvas, symbol.is_success, center, size,
                          symbol.is_success ? ink : theme.alarm);
     } else if (symbol.type == raft::MessageType::kTimeoutNow) {
@@ -124,8 +167,7 @@ void DrawEnvelope(Canvas& canvas, const Theme& theme, bool is_solid, const Rect&
                     {is_solid ? theme.panel_fill : theme.accent, theme.normal_stroke});
 }
 
-// Draws the number of messages as a badge on a corner of `box`, away from the tip. It has no
-// "×", which would read as a key beside a command such as "x=4".
+// Draws the number of messages as a badge on a corner of `box`, away from the tip.
 void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& placement,
                const Rect& box) {
     constexpr float kBadgeRadiusEms = 0.58F;
@@ -141,8 +183,7 @@ void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& place
                     style.size * kBadgeRadiusEms};
     Vec2 center = box.max + half * kBadgeOffset;
     if (Dot(placement.direction, {1, 1}) > 1.05F) center.x = box.min.x - half.x * kBadgeOffset;
-    FramedRect(canvas, {center - half, center + half}, half.y,
-               placement.lost ? theme.alarm : theme.text_muted,
+    FramedRect(canvas, {center - half, center + half}, half.y, theme.text_muted,
                {theme.panel_fill, theme.thin_stroke});
     canvas.Text(center, text, style);
 }
@@ -170,7 +211,7 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
     if (symbol.client_type) return LegendMark::kClientMessage;
     if (raft::IsReply(symbol.type)) return symbol.is_success ? LegendMark::kYes : LegendMark::kNo;
     if (symbol.is_routine) return LegendMark::kHeartbeat;
-    if (symbol.snapshot) return LegendMark::kSnapshot;
+    if (symbol.type == raft::MessageType::kInstallSnapshot) return LegendMark::kSnapshot;
     if (symbol.type == raft::MessageType::kRequestVote) return LegendMark::kVoteRequest;
     if (symbol.type == raft::MessageType::kPreVote) return LegendMark::kPreVote;
     if (symbol.type == raft::MessageType::kTimeoutNow) return LegendMark::kTimeoutNow;
@@ -180,23 +221,51 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
 
 Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
     if (symbol.client_type) return Vec2{0.92F, 0.66F} * placement.size;
-    if (symbol.snapshot) {
-        return placement.command_font_size > 0 ? kCarriedSnapshotSize * placement.command_font_size
-                                               : Vec2{1.9F, 1} * placement.size;
-    }
-    if (symbol.cells.empty())
-        return Vec2{1, 1} * (placement.size * (symbol.is_routine ? kRoutineScale : 1));
-    const Vec2 cell_size = CellSizeOf(symbol, placement);
-    return {static_cast<float>(symbol.cells.size()) * cell_size.x, cell_size.y};
+    if (!placement.label.empty()) return placement.labeled_size;
+    return Vec2{1, 1} * (placement.size * (symbol.is_routine ? kRoutineScale : 1));
 }
 
 Vec2 TipOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
     const Vec2 along = placement.direction;
     if (along == Vec2{}) return {};
     const Vec2 half = SizeOf(symbol, placement) * 0.5F;
-    if (IsDrop(symbol)) return along * (half.x * (1 + 2 * kTipLength));
-    const float edge = 1 / std::max(std::abs(along.x) / half.x, std::abs(along.y) / half.y);
-    return along * (edge + placement.size * kTipLength);
+    if (symbol.client_type) {
+        const float edge = 1 / std::max(std::abs(along.x) / half.x, std::abs(along.y) / half.y);
+        return along * (edge + placement.size * kTipLength);
+    }
+    // The broader the body is across its way, the longer the tip must be to look sharp.
+    const float breadth = Distance({}, {half.x * along.y, half.y * along.x});
+    return along * (1 / InRadii(along, half) +
+                    kTipLength * (breadth + std::min(half.y, placement.size / 2)));
+}
+
+float ReachOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
+    const Vec2 along = placement.direction;
+    return Dot(SizeOf(symbol, placement), {std::abs(along.x), std::abs(along.y)}) / 2;
+}
+
+void FitLabel(Canvas& metrics, const MessageSymbol& symbol, float font_size, float length_max,
+              float width_max, MessagePlacement& placement) {
+    // In font sizes: the height of the body around one line, and around two.
+    constexpr float kOneLineHeight = 1.75F;
+    constexpr float kTwoLinesHeight = 2.75F;
+    constexpr float kRoundnessMin = 0.6F;  // Its height, divided by its width.
+    const TextStyle style{{}, font_size, FontKind::kSemiBold};
+    placement.label_font_size = font_size;
+    for (const MessageLabel& label : symbol.labels) {
+        float width = 0;
+        for (const std::string& line : label)
+            width = std::max(width, WidthWithSubscripts(metrics, line, style));
+        // An ellipse is narrower above and below its middle.
+        const Vec2 size = label.size() == 1
+                              ? Vec2{1.1F * width + 0.5F * font_size, kOneLineHeight * font_size}
+                              : Vec2{1.24F * width + 0.4F * font_size, kTwoLinesHeight * font_size};
+        const float height = std::max({size.y, placement.size, kRoundnessMin * size.x});
+        placement.label = label;
+        placement.labeled_size = {std::max(size.x, height), height};
+        if (2 * ReachOf(symbol, placement) <= length_max && size.x <= width_max) return;
+    }
+    placement.label = {};
 }
 
 void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
@@ -208,7 +277,11 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, V
     if (answer != raft::VoteResponse::kNone) DrawCheckOrCross(canvas, !is_no, center, size, color);
 }
 
-MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t max_cells) {
+bool ShowsCommands(const View& view) {
+    return view.cluster.Knows(Knowledge::kInternals) && !SettingsOf(view).hides_commands;
+}
+
+MessageSymbol SymbolOf(const View& view, const raft::Message& message, bool names_entries) {
     MessageSymbol symbol{raft::TypeOf(message), ColorTermOf(view, message.term), true,
                          raft::explain::IsRoutine(message)};
     if (std::holds_alternative<raft::RequestVote>(message.body)) {
@@ -224,19 +297,13 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
     } else if (const auto* chunk = std::get_if<raft::InstallSnapshot>(&message.body)) {
         const bool is_part =
             view.cluster.Knows(Knowledge::kInternals) && (chunk->offset > 0 || !chunk->done);
-        symbol.snapshot = BlockOf(view, chunk->last_included);
-        if (is_part) symbol.snapshot->name = view.Say(_("chunk", "a part of a snapshot"));
+        const std::string name =
+            view.Say(is_part ? _("chunk", "a part of a snapshot") : _("snapshot"));
+        symbol.labels = {MessageLabel{name, "≤" + std::to_string(chunk->last_included.index)},
+                         MessageLabel{name}};
+        if (is_part) symbol.labels.erase(symbol.labels.begin());
     } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
-        // The cells show terms.
-        if (!view.Shows(raft::sim::ScreenPart::kTerms)) return symbol;
-        symbol.has_more_entries = append->entries.size() > max_cells;
-        for (std::size_t i = 0; i < std::min(append->entries.size(), max_cells); ++i) {
-            EntryCell& cell = symbol.cells.emplace_back(CellOf(view, append->entries[i]));
-            cell.is_known_committed = append->prev_log.index + 1 + i <= append->leader_commit;
-            const bool is_imported = !view.cluster.Knows(Knowledge::kInternals);
-            if (is_imported) cell.has_outline = false;
-            if (is_imported || SettingsOf(view).hides_commands) cell.label.clear();
-        }
+        if (names_entries && !append->entries.empty()) NameEntries(view, append->entries, symbol);
     }
     return symbol;
 }
@@ -248,21 +315,15 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     const Vec2 at = placement.center;
     const Vec2 half = SizeOf(symbol, placement) * 0.5F;
     const Rect box{at - half, at + half};
-    if (!IsDrop(symbol) && placement.direction != Vec2{}) {
-        // The base of the tip lies under the body, so that they join at any angle.
-        DrawArrowHead(canvas, at, at + TipOf(symbol, placement), size * 0.62F, 0.55F,
-                      symbol.client_type ? theme.accent : theme.Term(HueOf(symbol.term)).outline);
-    }
     if (symbol.client_type) {
+        // The base of the tip lies under the body, so that they join at any angle.
+        if (placement.direction != Vec2{})
+            DrawArrowHead(canvas, at, at + TipOf(symbol, placement), size * 0.62F, 0.55F,
+                          theme.accent);
         DrawEnvelope(canvas, theme, symbol.client_type == raft::sim::ClientMessageType::kReply,
                      box);
-    } else if (symbol.snapshot) {
-        const float font_size = placement.command_font_size;
-        DrawSnapshot(canvas, theme, *symbol.snapshot, box, font_size > 0 ? font_size : size * 0.8F);
-    } else if (symbol.cells.empty()) {
-        DrawDrop(canvas, theme, symbol, placement);
     } else {
-        DrawCarriedCells(canvas, theme, symbol, placement, box);
+        DrawDrop(canvas, theme, symbol, placement);
     }
     if (placement.lost) {
         const Rect strike_box = box.Inset(-size * 0.18F);
@@ -276,7 +337,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
         canvas.Disc(corner, placement.size * 0.36F, unfaded_theme.text);
         DrawIcon(canvas, Icon::kPause, corner, placement.size * 0.42F, unfaded_theme.panel_fill);
     }
-    if (placement.count > 1) DrawCount(canvas, unfaded_theme, placement, box);
+    if (placement.count > 1 && HasBadge(symbol, placement))
+        DrawCount(canvas, unfaded_theme, placement, box);
     return box;
 }
 

@@ -2,6 +2,7 @@
 //
 // A message is a drop in the color of its term, which points at its receiver. A request is solid.
 // A reply is hollow, with a check or a cross, so that its answer does not depend on color.
+// A request with entries or a snapshot widens for a label that names them.
 // A yellow highlight marks what has changed, and a blue pointer where to look.
 #pragma once
 
@@ -50,6 +51,7 @@ enum class LegendMark : std::uint8_t {
     kFadedServer,
     kViolation,
     kCut,
+    kLossyLink,
     kClient,
     // Logs.
     kDashedEntry,
@@ -77,44 +79,63 @@ void NoteShown(const View& view, LegendMark mark);
 void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
                 float size);
 
+// The lines of text in a message: "x=5", "term 2" above "x=5", or "3" above "entries". A number
+// always has its noun, since it could otherwise be a value, a term or a count.
+using MessageLabel = std::vector<std::string>;
+
 // What the symbol of a message shows.
 struct MessageSymbol {
     raft::MessageType type = raft::MessageType::kAppendEntries;
     raft::Term term = 0;
-    bool is_success = true;                   // For a reply.
-    bool is_routine = false;                  // A heartbeat, or a reply that accepts one.
-    std::vector<EntryCell> cells{};           // The first entries of an AppendEntries,
-    bool has_more_entries = false;            // and whether there are others.
-    std::optional<SnapshotBlock> snapshot{};  // What an InstallSnapshot carries.
+    bool is_success = true;   // For a reply.
+    bool is_routine = false;  // A heartbeat, or a reply that accepts one.
+    // The ways to name the entries or the snapshot that it carries, from the most complete.
+    std::vector<MessageLabel> labels{};
+    raft::Term older_term = 0;  // If its entries are all of one earlier term; otherwise 0.
     // If set, the message is a client's request or the reply to it, and the rest does not apply.
     std::optional<raft::sim::ClientMessageType> client_type{};
     std::string candidate{};  // Who asks for a vote or a pre-vote: "S1", or an initial.
 };
 
-// Describes `message`, with at most `max_cells` of its entries.
+// Returns whether the commands in a message are known, and not hidden by the script.
+[[nodiscard]] bool ShowsCommands(const View& view);
+
+// Describes `message`. Without `names_entries`, an AppendEntries gets no labels, which is faster.
 [[nodiscard]] MessageSymbol SymbolOf(const View& view, const raft::Message& message,
-                                     std::size_t max_cells = 3);
+                                     bool names_entries = true);
 
 [[nodiscard]] LegendMark MarkOf(const MessageSymbol& symbol);
 
 // Where a message's symbol is drawn, and in which state.
 struct MessagePlacement {
     Vec2 center{};
-    float size = 24;              // The side of a square symbol.
-    Vec2 direction{};             // A unit vector toward the receiver; zero for no tip.
-    float fade_fraction = 0;      // From 0, fully visible, to 1, invisible.
-    bool held = false;            // Waits on its link.
-    bool lost = false;            // Struck through.
-    float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
-    std::size_t count = 1;        // The number of messages that the symbol stands for.
+    float size = 24;          // The diameter of a symbol without a label.
+    Vec2 direction{};         // A unit vector toward the receiver; zero for no tip.
+    float fade_fraction = 0;  // From 0, fully visible, to 1, invisible.
+    bool held = false;        // Waits on its link.
+    bool lost = false;        // Struck through.
+    std::size_t count = 1;    // The number of messages that the symbol stands for.
     float count_font_size_min = 0;
+    // The label that has room, if any, and the size of the body around it. See `FitLabel`.
+    MessageLabel label{};
+    float label_font_size = 0;
+    Vec2 labeled_size{};
 };
+
+// Gives `placement` the first label with which the body of `symbol` is at most `length_max` along
+// its direction, and `width_max` from left to right. Without one, the symbol has an icon.
+void FitLabel(Canvas& metrics, const MessageSymbol& symbol, float font_size, float length_max,
+              float width_max, MessagePlacement& placement);
 
 // Returns the size of the symbol without its tip.
 [[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
 // Returns where the symbol's tip ends, relative to its center.
 [[nodiscard]] Vec2 TipOf(const MessageSymbol& symbol, const MessagePlacement& placement);
+
+// Returns how far the bounds of the symbol without its tip extend along its direction, from its
+// center.
+[[nodiscard]] float ReachOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
 // Draws `symbol`, and returns its bounds without the tip.
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,

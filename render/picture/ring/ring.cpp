@@ -228,11 +228,11 @@ class RingInput {
         if (const SceneMessage* const symbol = DraggedMessage()) {
             canvas.Line(symbol->placement.center, drag_.pointer,
                         {theme_.text_muted, theme_.thin_stroke});
-            DrawMessage(canvas, theme_, symbol->symbol,
-                        {.center = drag_.pointer,
-                         .size = symbol->placement.size,
-                         .lost = IsDraggedOffPath(),
-                         .command_font_size = symbol->placement.command_font_size});
+            MessagePlacement placement = symbol->placement;
+            placement.center = drag_.pointer;
+            placement.count = 1;
+            placement.lost = IsDraggedOffPath();
+            DrawMessage(canvas, theme_, symbol->symbol, placement);
             if (IsDraggedOffPath()) DrawDropHint(canvas, _("Release to drop the message"));
         }
         if (NewPartitionSide()) DrawDropHint(canvas, _("Release to join this side"));
@@ -442,11 +442,6 @@ void ReportScene(const View& view, const RingScene& scene) {
     for (const SceneServer& scene_server : scene.servers)
         omitted_count += scene_server.placement.shows_name ? 0 : 1;
     const RingLayout& ring = scene.layout;
-    // Entries with commands need longer links than other symbols do.
-    constexpr float kCommandSpacingMin = 3.7F;  // Between neighbors, in disc radii.
-    const bool has_short_links =
-        2 * ring.ring_radius * std::sin(kPi / static_cast<float>(ring.seats.size())) <
-        kCommandSpacingMin * ring.node_radius;
     if (view.style.labels_in_place) {
         view.report->labels_in_place = true;
         view.report->is_crowded = omitted_count > 0 || !scene.spec.is_compact;
@@ -454,13 +449,10 @@ void ReportScene(const View& view, const RingScene& scene) {
     }
     bool is_crowded = false;
     for (const SceneMessage& symbol : scene.messages) {
-        if (symbol.symbol.cells.empty() || symbol.symbol.cells[0].label.empty()) continue;
-        const bool lacks_command = symbol.placement.command_font_size == 0;
-        is_crowded |= has_short_links || lacks_command;
-        // Close to a cut, a command is left out on purpose, so that it does not cover the sender.
-        if (lacks_command &&
-            !view.cluster.network().IsCut(symbol.message->from, symbol.message->to))
-            omitted_count += 1;
+        // Close to a cut, a label is left out on purpose, so that it does not cover the sender.
+        if (symbol.symbol.labels.empty() || symbol.is_stopped) continue;
+        is_crowded |= symbol.placement.label != symbol.symbol.labels.front();
+        if (symbol.placement.label.empty()) omitted_count += 1;
     }
     view.ReportOmittedLabels(omitted_count);
     // The text in a smaller disc is smaller than the labels.

@@ -718,7 +718,7 @@ std::size_t PlaceCutsAndLabels(RingLayout& ring, const RingSpec& spec) {
 // ---- Motion ----
 
 // Returns where server `slot` is at `fraction` of its way. A new server starts in the gap before
-// the first seat, and one that changes seats keeps to the right, like a message.
+// the first seat, and one that changes seats keeps to the right.
 Vec2 CenterOnTheWay(const RingLayout& from, const RingLayout& to, Slot slot, float fraction) {
     const std::size_t old_count = from.seats.size();
     const Vec2 end = to.node_centers[slot];
@@ -1040,7 +1040,6 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     const Lane link{CenterOf(ring, from, to), CenterOf(ring, to, from), BendOf(ring, from, to)};
     const float length = Distance(link.from, link.to);
     if (length <= 0) return link;
-    const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
     // Trim less than half at each end, so that the path keeps its direction on a small ring.
     // A long link has a larger margin, so that a broadcast is spread out as it leaves.
     const float margin = Clamp(ring.node_radius * kTrim / length, kTrimShareMin, kTrimShareMax);
@@ -1048,7 +1047,7 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     const float end = to < ring.node_centers.size() ? 1 - margin : 1;
     // A section of a parabola is a flatter parabola.
     const float remaining_fraction = end - start;
-    return {PointOn(link, start) + right, PointOn(link, end) + right,
+    return {PointOn(link, start), PointOn(link, end),
             link.midpoint_offset * remaining_fraction * remaining_fraction};
 }
 

@@ -122,9 +122,6 @@ void MoveServer(RingLayout& ring, const RingSpec& spec, Slot slot, Vec2 to);
 
 // ---- Paths ----
 
-// A lane's offset from the link's center line, relative to the disc radius.
-inline constexpr float kLaneShift = 0.2F;
-
 // Returns the point at `fraction`, in [0, 1], of the lane.
 [[nodiscard]] Vec2 PointOn(const Lane& lane, float fraction);
 // Returns the unit tangent at `fraction`, in [0, 1], of the lane.
@@ -142,8 +139,8 @@ using LanePoints = std::array<Vec2, 17>;
 // Returns the part of `lane` between two fractions of it. It runs backward if `end` < `start`.
 [[nodiscard]] Lane SectionOf(const Lane& lane, float start, float end);
 
-// Returns the path of a message from rim to rim, slightly right of the link so that opposing
-// messages pass each other. `kNonServerSlot` is a point beyond the servers.
+// Returns the part of the link that a message travels, between the two rims. `kNonServerSlot` is a
+// point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
 // Returns how far one can go from `from` toward `to` without crossing a cut.

@@ -32,6 +32,7 @@ constexpr std::size_t kSpreadMax = 24;
 enum class Rank : std::uint8_t {
     kSelected,
     kPointedAt,  // By the lesson's page.
+    kRequest,    // Of a server. A reply that passes it must not cover its label.
     kOther,
     kLost,
     kRoutine,
@@ -87,15 +88,20 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
     const Micros now = view.cluster.now();
     // A lost message stays visible for a little longer than a flight. The text of a page may refer
     // to one, so there the time is fixed.
-    const Micros fade_duration =
-        view.app_state.narration.state != Narration::State::kInactive
-            ? 18 * raft::kMillisecond
-            : LifetimeOfMark(view, view.cluster.options().latency.high * 6 / 5 + 1,
-                             900 * raft::kMillisecond);
+    const bool is_on_page = view.app_state.narration.state != Narration::State::kInactive;
+    const Micros usual_duration =
+        is_on_page ? 18 * raft::kMillisecond : view.cluster.options().latency.high * 6 / 5 + 1;
+    const Micros longest_duration =
+        is_on_page ? usual_duration
+                   : LifetimeOfMark(view, usual_duration, 900 * raft::kMillisecond);
     const auto& losses = view.app_state.recent_events.lost_messages();
-    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade_duration;
+    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= longest_duration;
          ++loss) {
         const auto& event = loss->message;
+        // At a high speed, random losses would fill every link. Its dashes stand for them.
+        const Micros fade_duration =
+            event.loss_reason == raft::sim::LossReason::kChance ? usual_duration : longest_duration;
+        if (now - loss->at > fade_duration) continue;
         const float progress =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldProgress;
         const bool is_stopped = event.loss_reason == raft::sim::LossReason::kCut;
@@ -152,7 +158,10 @@ Rank RankOf(const View& view, const Traveler& traveler) {
     if (IsPointedAt(view, traveler)) return Rank::kPointedAt;
     if (traveler.message != nullptr && raft::explain::IsRoutine(*traveler.message))
         return traveler.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
-    return traveler.is_in_flight ? Rank::kOther : Rank::kLost;
+    if (!traveler.is_in_flight) return Rank::kLost;
+    const bool is_request =
+        traveler.message != nullptr && !raft::IsReply(raft::TypeOf(*traveler.message));
+    return is_request ? Rank::kRequest : Rank::kOther;
 }
 
 std::vector<Traveler> TravelersOf(const View& view) {
@@ -233,7 +242,8 @@ NodeId RequesterOf(const SceneMessage& symbol) {
 // is only counted costs no more than finding its route.
 class MessageGroups {
   public:
-    MessageGroups(const View& view, RingScene& scene) : view_(view), scene_(scene) {}
+    MessageGroups(const View& view, Canvas& metrics, RingScene& scene)
+        : view_(view), metrics_(metrics), scene_(scene) {}
 
     void AddAll() {
         for (int rank = 0; rank <= static_cast<int>(Rank::kLostRoutine); ++rank) {
@@ -250,7 +260,6 @@ class MessageGroups {
     static constexpr float kJoinDistance = 0.7F;
     static constexpr float kStoppedJoinDistance = 1.6F;
     static constexpr float kBreakGap = 0.8F;  // From a stopped message to the break in its link.
-    static constexpr float kLongLane = 6;     // On a shorter lane, a symbol shows one entry.
 
     struct Route {
         Lane lane{};
@@ -277,13 +286,14 @@ class MessageGroups {
         const float fraction = FractionOf(traveler);
         for (const auto& [other_fraction, index] : route.symbols) {
             const float gap = std::abs(other_fraction - fraction) * route.length;
+            // Only the latest loss in each direction is drawn.
             const bool is_near =
-                is_crowded_ ||
+                is_crowded_ || (!traveler.is_in_flight && !shown_[index]->is_in_flight) ||
                 gap < (traveler.is_stopped ? kStoppedJoinDistance : kJoinDistance) * size_;
             // Among a few messages, a count would be read as several of the kind that is shown.
             const MessageSymbol& shown = scene_.messages[index].symbol;
             const bool stays_apart =
-                travelers_.size() <= kSpreadMax && !traveler.is_stopped &&
+                travelers_.size() <= kSpreadMax && !traveler.is_stopped && traveler.is_in_flight &&
                 traveler.message != nullptr &&
                 (raft::TypeOf(*traveler.message) != shown.type ||
                  raft::explain::IsRoutine(*traveler.message) != shown.is_routine);
@@ -360,37 +370,42 @@ class MessageGroups {
         return found->second = {lane, Distance(lane.from, lane.to)};
     }
 
-    // Returns the font size of the commands in a message; 0 if there is no room for them.
-    [[nodiscard]] float CommandFontSize(const Traveler& traveler, float lane_length) const {
-        constexpr float kFontPerSize = 0.55F;
-        constexpr float kDiscGapMinEms = 3;
-        constexpr float kStoppedLaneMinEms = 2;
-        const float font_size =
-            view_.style.keeps_ring_font
-                ? scene_.spec.min_font_size
-                : std::max(view_.theme.font_size.tiny, std::round(size_ * kFontPerSize));
-        // An entry with its command must fit between two neighbors.
+    // Labels `symbol` if there is room, and keeps it between the rims of its servers.
+    void FitOnLane(const Traveler& traveler, SceneMessage& symbol) const {
+        constexpr float kFontPerSize = 0.6F;
         const RingLayout& ring = scene_.layout;
-        const float gap =
-            Distance(ring.node_centers.front(), ring.node_centers.back()) - 2 * ring.node_radius;
-        const bool has_room =
-            ring.detail_level == DetailLevel::kFull && gap > kDiscGapMinEms * font_size;
-        // Entries stopped by a cut must not cover their sender or other messages.
-        const bool is_cramped = traveler.is_stopped && lane_length < kStoppedLaneMinEms * font_size;
-        return has_room && !is_cramped ? font_size : 0;
+        const float length = Distance(symbol.lane.from, symbol.lane.to);
+        const Slot sender = SlotOf(view_.cluster, traveler.from);
+        // The room beyond the ends of the lane.
+        const float behind =
+            sender < ring.node_centers.size()
+                ? Distance(ring.node_centers[sender], symbol.lane.from) - ring.node_radius
+                : 0;
+        const float ahead = traveler.is_stopped ? size_ : behind;
+        MessagePlacement& placement = symbol.placement;
+        // Words are illegible among very many messages, and larger than the smallest servers.
+        if (!is_crowded_ && ring.detail_level != DetailLevel::kSmall) {
+            const float font_size =
+                view_.style.keeps_ring_font
+                    ? scene_.spec.min_font_size
+                    : std::max(view_.theme.font_size.tiny, std::round(size_ * kFontPerSize));
+            // In a larger cluster, links pass close to other servers.
+            const float width_max =
+                (ring.seats.size() <= kFullyLinkedServersMax ? 2 : 1.4F) * ring.node_radius;
+            FitLabel(metrics_, symbol.symbol, font_size, behind + length + ahead, width_max,
+                     placement);
+        }
+        const float reach = ReachOf(symbol.symbol, placement);
+        const float nose = std::max(Distance({}, TipOf(symbol.symbol, placement)), reach);
+        const float first = std::max(reach - behind, 0.0F);
+        const float last = std::max(length - std::max(nose - ahead, 0.0F), first);
+        const float shift = std::lerp(first, last - length, symbol.fraction);
+        placement.center = placement.center + placement.direction * shift;
     }
 
     // Returns a symbol for `traveler` alone.
     [[nodiscard]] SceneMessage Place(const Traveler& traveler, const Lane& lane,
                                      float fraction) const {
-        const float length = Distance(lane.from, lane.to);
-        // Terms are illegible among very many messages and in the smallest symbols. On a short
-        // link, a row of entries would cover the servers.
-        const bool shows_cells = !is_crowded_ && scene_.layout.detail_level != DetailLevel::kSmall;
-        const std::size_t cell_count = !shows_cells                                        ? 0
-                                       : length < kLongLane * size_ || traveler.is_stopped ? 1
-                                                                                           : 2;
-        const Vec2 along = DirectionOn(lane, fraction);
         const PictureStyle& style = view_.style;
         SceneMessage result{
             .message = traveler.message,
@@ -398,33 +413,29 @@ class MessageGroups {
             .is_in_flight = traveler.is_in_flight,
             .is_stopped = traveler.is_stopped,
             .symbol = traveler.message != nullptr
-                          ? SymbolOf(view_, *traveler.message, cell_count)
+                          ? SymbolOf(view_, *traveler.message, !is_crowded_)
                           : MessageSymbol{.client_type = traveler.client_hop.type},
             .placement = {.center = PointOn(lane, fraction),
                           .size = size_,
-                          .direction = along,
+                          .direction = DirectionOn(lane, fraction),
                           .fade_fraction =
                               traveler.fade_progress ? 0.2F + 0.4F * *traveler.fade_progress : 0,
                           .held = traveler.is_held,
                           .lost = traveler.fade_progress.has_value(),
-                          .command_font_size = CommandFontSize(traveler, length),
                           .count_font_size_min = style.keeps_ring_font ? style.ring_font_min : 0},
             .lane = lane,
             .fraction = fraction};
-        if (traveler.message != nullptr) result.members = {traveler.message};
-        MessagePlacement& placement = result.placement;
-        const Vec2 half = SizeOf(result.symbol, placement) * 0.5F;
-        const float reach = std::abs(along.x) * half.x + std::abs(along.y) * half.y;
-        // Entries are larger than the room at the ends of their lane.
-        const float r = scene_.layout.node_radius;
-        const float overhang = Clamp(reach - 0.5F * r, 0.0F, length / 2);
-        const float shift = traveler.is_stopped ? std::max(reach - 0.6F * size_, 0.0F) : overhang;
-        placement.center = placement.center + along * (shift * (1 - 2 * fraction));
-        result.box = {placement.center - half, placement.center + half};
+        if (traveler.message != nullptr) {
+            result.members = {traveler.message};
+            FitOnLane(traveler, result);
+        }
+        const Vec2 half = SizeOf(result.symbol, result.placement) * 0.5F;
+        result.box = {result.placement.center - half, result.placement.center + half};
         return result;
     }
 
     const View& view_;
+    Canvas& metrics_;
     RingScene& scene_;
     const float size_ = MessageSizeOf(scene_);
     const std::vector<Traveler> travelers_ = TravelersOf(view_);
@@ -477,15 +488,40 @@ float CoveredArea(const RingScene& scene, const SceneMessage& symbol, Vec2 offse
     return area;
 }
 
+// Returns whether the body of `symbol`, moved by `offset`, would lie on another, on a server or on
+// a link's note.
+bool Hides(const RingScene& scene, const SceneMessage& symbol, Vec2 offset,
+           std::span<SceneMessage* const> others) {
+    const Rect box{symbol.box.min + offset, symbol.box.max + offset};
+    const auto is_under = [&](const SceneMessage* other) {
+        return other != &symbol && other->box.Overlaps(box);
+    };
+    const auto has_note_under = [&](const SceneLink& link) { return link.note.box.Overlaps(box); };
+    const auto is_server_under = [&](Vec2 center) {
+        return Distance(center, NearestIn(box, center)) < scene.layout.node_radius - 1;
+    };
+    return std::ranges::any_of(others, is_under) ||
+           std::ranges::any_of(scene.layout.node_centers, is_server_under) ||
+           std::ranges::any_of(scene.links, has_note_under);
+}
+
 // Returns a small offset that takes `symbol` off `others`, or else the one at which it covers the
 // least. It is along the lane, or else beside it.
 Vec2 FreeOffset(const RingScene& scene, const SceneMessage& symbol,
                 std::span<SceneMessage* const> others) {
     constexpr int kPlaces = 24;
     constexpr int kRows = 25;
+    constexpr int kSymbolsPerLinkMax = 4;
     const auto alternate = [](int i) {
         return std::trunc(static_cast<float>(i % 2 == 0 ? i : -i) / 2);
     };
+    // A stream of messages stays as it flows, since spread out it would be a cloud around its link.
+    const auto shares_link = [&](const SceneMessage& other) {
+        return other.message != nullptr && symbol.message != nullptr &&
+               std::minmax(other.message->from, other.message->to) ==
+                   std::minmax(symbol.message->from, symbol.message->to);
+    };
+    if (std::ranges::count_if(scene.messages, shares_link) > kSymbolsPerLinkMax) return {};
     Vec2 best{};
     float least_area = CoveredArea(scene, symbol, best, others);
     // A lane may be too short for its symbols. They then use the link from rim to rim, and stand
@@ -494,7 +530,7 @@ Vec2 FreeOffset(const RingScene& scene, const SceneMessage& symbol,
     const bool may_overrun = !symbol.is_stopped && symbol.message != nullptr;
     const float overrun = may_overrun ? scene.layout.node_radius / 2 / length : 0;
     const Vec2 along = symbol.placement.direction * (symbol.placement.size / 4);
-    for (int row = 1; row <= kRows && least_area > 0; ++row) {
+    for (int row = 1; row == 1 || (row <= kRows && Hides(scene, symbol, best, others)); ++row) {
         for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
             const float fraction = symbol.fraction + alternate(i) / kPlaces * (1 + overrun);
             if (fraction < -overrun || fraction > 1 + overrun) continue;
@@ -605,7 +641,8 @@ void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
         std::pair<SceneMessage*, Rect> best{};
         for (SceneMessage* const symbol : symbols) {
             // This leaves room for the pointer.
-            const Rect around = symbol->box.Inset(-0.5F * symbol->placement.size - 1);
+            const Rect around =
+                Union(symbol->box.Inset(-0.5F * symbol->placement.size - 1), symbol->bounds());
             const Vec2 reach = (around.max - around.min) * 0.5F + half;
             for (const Vec2 side : {Vec2{1, 0}, Vec2{-1, 0}, Vec2{0, 1}, Vec2{0, -1}}) {
                 const Vec2 at = around.center() + Vec2{side.x * reach.x, side.y * reach.y};
@@ -711,7 +748,7 @@ NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const Na
 }  // namespace
 
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
-    MessageGroups(view, scene).AddAll();
+    MessageGroups(view, metrics, scene).AddAll();
     if (view.style.spreads_messages && scene.messages.size() <= kSpreadMax) SpreadMessages(scene);
     AddSizes(view, metrics, scene);
     if (view.style.names_messages && scene.messages.size() <= kSpreadMax)

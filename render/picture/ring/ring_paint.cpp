@@ -98,7 +98,16 @@ void PaintLink(const View& view, Canvas& canvas, const RingScene& scene, const S
     // Links stay in the background by being thin, since a paler color would be hard to see.
     const bool is_small = scene.layout.detail_level == DetailLevel::kSmall;
     Stroke stroke{theme.link_color, theme.thin_stroke * (is_small ? 0.6F : 1)};
-    if (link.is_cut_forward || link.is_cut_backward) stroke.color = theme.alarm.WithAlpha(0.75F);
+    const bool is_cut = link.is_cut_forward || link.is_cut_backward;
+    if (is_cut || link.loss_share > 0) stroke.color = theme.alarm.WithAlpha(0.75F);
+    if (!is_cut && link.loss_share > 0) {
+        // The more messages a link loses, the more of its line is missing.
+        const float period = 14 * theme.thin_stroke;
+        stroke.gap_length = period * Clamp(link.loss_share, 0.2F, 0.8F);
+        stroke.dash_length = period - stroke.gap_length;
+        stroke.width *= 1.5F;
+        NoteShown(view, LegendMark::kLossyLink);
+    }
     if (is_pointed_at || view.IsSelected(link.target())) stroke.width += theme.normal_stroke;
     if (view.IsSelected(link.target())) stroke.color = theme.accent;
     PaintLane(canvas, link.lane, stroke);
@@ -156,16 +165,13 @@ void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
 void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
                   const Target& pointed_target) {
     MessagePlacement placement = symbol.placement;
-    // The messages at a cut were sent at different times, so their number tells nothing.
-    if (symbol.is_stopped) placement.count = 1;
-    // There, an entry without room for its command would be read as such a number.
-    MessageSymbol look = symbol.symbol;
-    if (symbol.is_stopped && placement.command_font_size == 0) look.cells.clear();
-    const Rect box = DrawMessage(canvas, view.theme, look, placement);
+    // Messages that are lost, or wait at a cut, were sent at different times. Their number tells
+    // nothing.
+    if (symbol.is_stopped || !symbol.is_in_flight) placement.count = 1;
+    const Rect box = DrawMessage(canvas, view.theme, symbol.symbol, placement);
     if (symbol.is_in_flight) {
         const Rect outline = box.Inset(-0.4F * placement.size);
-        const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
-        const float radius = is_round ? outline.height() / 2 : 0.5F * placement.size;
+        const float radius = outline.height() / 2;
         if (symbol.target() == pointed_target) {
             DrawPointer(canvas, view.theme, outline, radius);
         } else {

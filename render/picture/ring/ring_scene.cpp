@@ -152,10 +152,12 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
             if (a >= b || (!sides.empty() && sides[a] != sides[b])) continue;
             const raft::NodeId one = NodeAt(a);
             const raft::NodeId other = NodeAt(b);
-            SceneLink& link = scene.links.emplace_back(SceneLink{
-                a, b, LinkOf(scene.layout, a, b), network.IsCut(one, other),
-                network.IsCut(other, one),
-                has_holds && (IsHeld(network, one, other) || IsHeld(network, other, one))});
+            SceneLink& link = scene.links.emplace_back(
+                SceneLink{a, b, LinkOf(scene.layout, a, b), network.IsCut(one, other),
+                          network.IsCut(other, one),
+                          has_holds && (IsHeld(network, one, other) || IsHeld(network, other, one)),
+                          static_cast<float>(network.LossOf(one, other, view.cluster.options())) /
+                              raft::kRatioOne});
             // With `labels_in_place`, ordinary links would hide the arrows.
             const bool is_cut = link.is_cut_forward || link.is_cut_backward;
             if (!shows_links || (view.style.labels_in_place && !is_cut)) continue;

@@ -54,6 +54,7 @@ struct SceneLink {
     bool is_cut_forward = false;  // From `a` to `b`.
     bool is_cut_backward = false;
     bool is_held = false;
+    float loss_share = 0;   // Of its messages, those that it loses at random; in [0, 1].
     bool is_drawn = false;  // Otherwise it appears only under the pointer.
     SceneText note{};       // Its latency, loss and bandwidth.
 

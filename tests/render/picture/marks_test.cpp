@@ -225,7 +225,8 @@ std::map<LegendMark, bool> MarksIn(const Picture& picture) {
     for (const SceneMessage& message : picture.ring.messages) {
         marks[ExpectedMark(message)] = true;
         marks[kLostMessage] |= !message.is_in_flight;
-        marks[kMessageCount] |= message.placement.count > 1 && !message.is_stopped;
+        marks[kMessageCount] |=
+            message.placement.count > 1 && !message.is_stopped && message.is_in_flight;
     }
     for (const PlacedLog& log : picture.logs.logs) {
         const raft::Node& node = log.server->node();
@@ -636,19 +637,21 @@ TEST_CASE_FIXTURE(SteppedScreen, "marks: after a heartbeat, the leader shows who
 }
 
 TEST_CASE("marks: each message lies on its own link, and points at its receiver") {
+    bool was_at_rest = false;
     ForEachRandomStep([&](View view, const Picture& /*picture*/) {
-        view.style.spreads_messages = false;  // At rest, a message may step aside for another.
+        view.style.spreads_messages = !std::exchange(was_at_rest, !was_at_rest);
         const Picture picture(view);
         const RingLayout& ring = picture.ring.layout;
         for (const SceneMessage& one : picture.ring.messages) {
             RecordingCanvas paper;
-            const Rect box = DrawMessage(paper, kTheme, one.symbol, one.placement);
+            MessagePlacement alone = one.placement;
+            alone.count = 1;
+            const Rect box = DrawMessage(paper, kTheme, one.symbol, alone);
             const auto head = std::ranges::find(paper.shapes(), ShapeKind::kPolygon, &Shape::kind);
             REQUIRE(head != paper.shapes().end());
             const Vec2 tip = head->corners.at(0);
             CHECK_FALSE(box.Contains(tip));
-            const Vec2 arrow =
-                DirectionOn({Lerp(head->corners.at(1), head->corners.at(2), 0.5F), tip}, 0);
+            const Vec2 arrow = DirectionOn({box.center(), tip}, 0);
             CHECK(Dot(arrow, DirectionOn(one.lane, one.fraction)) > 0.99F);
             // What a partition stops has one path to the cut, whoever its receiver is.
             if (one.message == nullptr ||
@@ -657,7 +660,15 @@ TEST_CASE("marks: each message lies on its own link, and points at its receiver"
             const Lane link{ring.node_centers[SlotOf(view.cluster, one.message->from)],
                             ring.node_centers[SlotOf(view.cluster, one.message->to)]};
             CHECK(Dot(arrow, DirectionOn(link, 0)) > 0.99F);
-            CHECK(DistanceTo(link, box.center()) <= kLaneShift * ring.node_radius + 0.5F);
+            // At rest, it steps aside only if other messages fill its link.
+            const auto is_in_the_way = [&](const SceneMessage& other) {
+                return &other != &one &&
+                       ClipSegment(link.from, link.to, other.box.Inset(-box.width() / 2));
+            };
+            if (view.style.spreads_messages &&
+                std::ranges::any_of(picture.ring.messages, is_in_the_way))
+                continue;
+            CHECK(DistanceTo(link, box.center()) <= 0.5F);
         }
     });
 }

@@ -64,14 +64,9 @@ bool IsInSmallBox(const std::string& svg, std::size_t at) {
 }
 
 // Returns whether the text at offset `at` is the name on a RequestVote or PreVote. That name
-// follows a circle with the same center, and fills it, unlike the name of a server.
+// directly follows the polygon of its drop, unlike the name of a server.
 bool IsOnMessage(const std::string& svg, std::size_t at) {
-    const std::size_t circle = svg.rfind("<circle ", at);
-    if (circle == svg.npos) return false;
-    const float radius = Attribute(svg, circle, "r");
-    return std::abs(Attribute(svg, circle, "cx") - Attribute(svg, at, "x")) < 0.1F &&
-           std::abs(Attribute(svg, circle, "cy") - Attribute(svg, at, "y")) < radius &&
-           Attribute(svg, at, "font-size") > radius;
+    return svg.rfind("<polygon ", at) == svg.rfind('<', at - 1);
 }
 
 // Returns the coordinates of each text in the figure that consists of a server's name, except

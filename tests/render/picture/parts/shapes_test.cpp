@@ -52,12 +52,23 @@ struct DrawnServer {
 struct DrawnMessage {
     RecordingCanvas canvas{};
 
-    explicit DrawnMessage(raft::MessageBody body, MessagePlacement position = {}) {
+    explicit DrawnMessage(raft::MessageBody body, MessagePlacement position = {},
+                          float room = 200) {
         HeadlessScreen screen;
         screen.Draw([&](const View& view) {
-            DrawMessage(canvas, kTheme, SymbolOf(view, {.term = 4, .body = std::move(body)}),
-                        position);
+            const MessageSymbol symbol = SymbolOf(view, {.term = 4, .body = std::move(body)});
+            position.direction = {1, 0};
+            FitLabel(canvas, symbol, 13, room, room, position);
+            DrawMessage(canvas, kTheme, symbol, position);
         });
+    }
+
+    // Returns its lines of text, each followed by a slash.
+    [[nodiscard]] std::string Words() const {
+        std::string words;
+        for (const Shape& shape : canvas.shapes())
+            words += shape.text.empty() ? "" : shape.text + "/";
+        return words;
     }
 
     // Describes the shapes without their hues.
@@ -162,14 +173,36 @@ TEST_CASE("message: every request has a shape of its own, and every reply is a y
     }
 }
 
-TEST_CASE("message: entries travel as cells in the colors of their own terms") {
-    const DrawnMessage append(raft::AppendEntries{
-        .entries = raft::Entries(std::vector<raft::Entry>{{.term = 2}, {.term = 3}}),
-        .leader_commit = 1});
-    CHECK(append.canvas.HasText("2"));
-    CHECK(append.canvas.HasText("3"));
-    CHECK(append.canvas.CountDashed(ShapeKind::kStroke, kTheme.Term(HueOf(2)).outline) == 0);
-    CHECK(append.canvas.CountDashed(ShapeKind::kStroke, kTheme.Term(HueOf(3)).outline) == 1);
+TEST_CASE(
+    "message: it names its command or counts its entries, and names terms other than its own") {
+    const raft::Log log = [] {
+        HeadlessScreen screen;
+        screen.Play("given S1 term 4 log [2:x=1 3:x=2 4:x=5 4:x=6 4]\n");
+        return screen.history.cluster().servers()[0].node().log();
+    }();
+    const auto carrying = [&](raft::Index first, raft::Index last) {
+        std::vector<raft::Entry> entries;
+        for (raft::Index index = first; index <= last; ++index) entries.push_back(log.At(index));
+        return raft::AppendEntries{.entries = raft::Entries(entries)};
+    };
+    CHECK(DrawnMessage(carrying(3, 3)).Words() == "x=5/");
+    CHECK(DrawnMessage(carrying(3, 4)).Words() == "2/entries/");
+    CHECK(DrawnMessage(carrying(5, 5)).Words() == "term 4/1 entry/");
+    CHECK(DrawnMessage(carrying(1, 3)).Words() == "terms 2–4/3 entries/");
+    const DrawnMessage old_entry(carrying(1, 1));
+    CHECK(old_entry.Words() == "term 2/x=1/");
+    CHECK(old_entry.canvas.Count(ShapeKind::kPolygon, kTheme.Term(HueOf(2)).fill) == 1);
+    CHECK(old_entry.canvas.Count(ShapeKind::kPolygon, kHue.outline) == 1);
+    // No digit stands alone where there is no room, or for several messages.
+    CHECK(DrawnMessage(carrying(3, 3), {}, 10).Words().empty());
+    CHECK(DrawnMessage(carrying(3, 3), {.count = 3}).Words() == "x=5/");
+    CHECK(DrawnMessage(carrying(3, 3), {.count = 3}).Outline() !=
+          DrawnMessage(carrying(3, 3)).Outline());
+    CHECK(DrawnMessage(raft::AppendEntriesReply{true}, {.count = 3}).Words().empty());
+    const raft::InstallSnapshot snapshot{.last_included = {.term = 2, .index = 7}, .done = true};
+    CHECK(DrawnMessage(snapshot).Words() == "snapshot/≤7/");
+    CHECK(DrawnMessage(snapshot, {}, 10).Outline() !=
+          DrawnMessage(carrying(3, 3), {}, 10).Outline());
 }
 
 TEST_CASE("message: a lost one keeps its symbol, and a held one has a pause icon") {

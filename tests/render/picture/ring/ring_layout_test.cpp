@@ -187,7 +187,7 @@ TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
     CHECK(LinkOf(moved, 0, 2).midpoint_offset == 0);
 }
 
-TEST_CASE("lane: a curved lane runs between the two discs, apart from the opposite lane") {
+TEST_CASE("lane: a curved lane runs between the two discs, along its link") {
     const RingLayout line = Row(3);
     const Lane there = LaneOf(line, 0, 2);
     const Lane back = LaneOf(line, 2, 0);
@@ -195,7 +195,8 @@ TEST_CASE("lane: a curved lane runs between the two discs, apart from the opposi
     const float margin_max = Distance(line.node_centers[0], line.node_centers[2]) / 3;
     CHECK(Distance(there.from, line.node_centers[0]) < margin_max);
     CHECK(Distance(there.to, line.node_centers[2]) < margin_max);
-    CHECK(Distance(PointOn(there, 0.5F), PointOn(back, 0.5F)) > line.node_radius * 0.3F);
+    CHECK(Distance(PointOn(there, 0.5F), PointOn(back, 0.5F)) < 0.1F);
+    CHECK(DistanceTo(LinkOf(line, 0, 2), PointOn(there, 0.5F)) < 0.1F);
     CHECK(DirectionOn(there, 0.1F).y < 0);
     CHECK(DirectionOn(there, 0.9F).y > 0);
 }
@@ -228,14 +229,14 @@ TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap
     }
 }
 
-TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
+TEST_CASE("lane: from rim to rim, along the link in both directions") {
     const RingLayout ring = Circle({{0, 0}, {600, 600}}, 5);
     const Lane there = LaneOf(ring, 0, 2);
     const Lane back = LaneOf(ring, 2, 0);
     CHECK(Distance(there.from, ring.node_centers[0]) >= ring.node_radius);
     CHECK(Distance(there.to, ring.node_centers[2]) >= ring.node_radius);
-    CHECK(Distance(Lerp(there.from, there.to, 0.5F), Lerp(back.from, back.to, 0.5F)) >
-          ring.node_radius * 0.3F);
+    for (const Vec2 end : {there.from, there.to, back.from, back.to})
+        CHECK(DistanceTo(LinkOf(ring, 0, 2), end) < 0.1F);
 }
 
 TEST_CASE("lane: progress moves a message steadily forwards") {

@@ -10,6 +10,7 @@
 #include <random>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/shell/frame.h"
@@ -553,9 +554,44 @@ TEST_CASE("ring scene: entries that leave a leader together do not cover each ot
     }
     screen.Play("run 8ms\n");
     const auto is_single_entry = [](const SceneMessage& one) {
-        return !one.symbol.cells.empty() && one.placement.count == 1;
+        return !one.symbol.labels.empty() && one.placement.count == 1;
     };
     CHECK(std::ranges::count_if(SceneOf(screen).messages, is_single_entry) == 8);
+}
+
+TEST_CASE("ring scene: many lost messages make their links dashed, and hide no server") {
+    for (int servers = 3; servers <= 7; ++servers) {
+        HeadlessScreen screen;
+        screen.Play("cluster " + std::to_string(servers) +
+                    "\ntimeout S1\nrun 100ms\ncrash S2\nset loss 75%\nload 200/s\n");
+        screen.app_state.playing = true;
+        screen.app_state.speed = {.factor = 1, .is_fixed = true};
+        std::size_t lost_count = 0;
+        for (int step = 0; step < 20; ++step) {
+            INFO(servers, " servers, step ", step);
+            screen.Play("run 23ms\n");
+            screen.Draw([&](const View& view) {
+                RecordingCanvas paper;
+                const RingScene scene = RingSceneOf(view, paper, {{0, 0}, {720, 480}});
+                PaintCluster(view, paper, scene);
+                PaintMessages(view, paper, scene);
+                CHECK(std::cmp_equal(
+                    paper.CountDashed(ShapeKind::kLine, view.theme.alarm.WithAlpha(0.75F)),
+                    std::ranges::count_if(scene.links, &SceneLink::is_drawn)));
+                CHECK(paper.Count(ShapeKind::kFill, view.theme.alarm) == 0);
+                std::set<std::pair<raft::NodeId, raft::NodeId>> links;
+                for (const SceneMessage& one : scene.messages) {
+                    if (one.is_in_flight || one.message == nullptr) continue;
+                    lost_count += 1;
+                    CHECK(links.emplace(one.message->from, one.message->to).second);
+                    for (const Vec2 center : scene.layout.node_centers)
+                        CHECK(Distance(center, NearestIn(one.box, center)) >
+                              0.8F * scene.layout.node_radius);
+                }
+            });
+        }
+        CHECK(lost_count > 0);
+    }
 }
 
 TEST_CASE("ring scene: what is finished leaves after a few seconds, but not from a page") {

@@ -824,22 +824,20 @@ TEST_CASE("ring: a few held messages stand in line in their sender's half, and m
     }
 }
 
-TEST_CASE("ring: entries in flight show their terms and commands, as in the logs") {
-    for (const std::string first_term : {"1", "2"}) {
+TEST_CASE("ring: an entry in flight shows its command, and its term if that is an earlier one") {
+    for (const std::string term : {"1", "2"}) {
         HeadlessScreen screen;
-        const std::string log = " log [" + first_term + ":a=1] commit 1\n";
-        screen.Play("cluster 2\nset latency 10ms\ngiven S1 term 2 vote S1 role leader" + log +
-                    "given S2 term 2" + log +
-                    "heartbeat S1\nrun 30ms\nput x 7 to S1\n"
-                    "run until log S1 [" +
-                    first_term + " 2]\nrun 5ms\n");
+        screen.Play("cluster 2\nset latency 10ms\ngiven S1 term 2 vote S1 role leader log [" +
+                    term + ":x=7]\ngiven S2 term 2\nheartbeat S1\n");
+        screen.Play(term == "1" ? "run 25ms\n" : "run 5ms\n");  // An old entry follows a rejection.
         RecordingCanvas paper;
-        RingLayout ring;
-        Record(screen, paper, ring);
+        screen.Draw([&](const View& view) {
+            PaintMessages(view, paper, RingSceneOf(view, paper, kPaper));
+        });
         const auto command = std::ranges::find(paper.shapes(), "x=7", &Shape::text);
         REQUIRE(command != paper.shapes().end());
-        CHECK(std::prev(command)->text == "2");
-        CHECK(std::prev(command)->bounds.center().y < command->bounds.min.y);
+        CHECK(std::prev(command)->text == (term == "1" ? "term 1" : ""));
+        CHECK_FALSE(paper.HasText(term));
     }
 }
 
@@ -901,7 +899,7 @@ TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the foll
     screen.Draw(
         [&](const View& view) { PaintMessages(view, paper, RingSceneOf(view, paper, kPaper)); });
     CHECK(paper.HasText("snapshot"));
-    CHECK(paper.HasTextWith("≤1"));
+    CHECK(paper.HasText("≤1"));
     const auto has_block = [&] {
         RecordingCanvas logs;
         screen.Draw([&](const View& view) {
