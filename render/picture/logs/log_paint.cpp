@@ -628,9 +628,11 @@ void DrawStateLine(const View& view, Canvas& canvas, const Server& server, const
     const std::string text = raft::Join(line, " ");
     const float text_width = canvas.MeasureText(text, style).x;
     const bool has_changed = HasStateChanged(view, server);
-    if (!has_changed || text_width > width)
+    // Among other values, a highlight has only the space between them for its margin.
+    constexpr float kLoneMarginEms = 0.35F;
+    if (!has_changed || text_width > width || line.size() == 1)
         return DrawValue(view, canvas, center, Ellipsize(canvas, text, style, width), style,
-                         has_changed);
+                         has_changed, kLoneMarginEms);
     const StateLine earlier = StateItems(*ServerBeforeStep(view, server.id()), 2 * kStateItemsMax);
     const bool has_lost_key = earlier.size() > StateItems(server, 2 * kStateItemsMax).size();
     Vec2 at{center.x - text_width / 2, center.y};
