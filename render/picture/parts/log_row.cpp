@@ -151,31 +151,76 @@ bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
     return index > other.last_index() || AreDifferent(log.At(index), other.At(index));
 }
 
+// Draws a snapshot as one dark block, with as much text as fits at `font_size`. `last` is its last
+// included entry, and `items` are those of `SnapshotItems`.
+void DrawSnapshot(const View& view, Canvas& canvas, raft::EntryId last,
+                  std::vector<std::string> items, const Rect& box, float font_size) {
+    constexpr float kTwoLinesHeightMin = 2.1F;  // In font sizes.
+    const Theme& theme = view.theme;
+    const std::string name = view.Say(_("snapshot"));
+    canvas.FillRect(box, std::min(box.width(), box.height()) * kEntryCornerRadius,
+                    theme.text_muted);
+    // Writes the first of `texts` that fits, and returns whether there was one.
+    const auto write = [&](const std::vector<std::string>& texts, float y, FontKind font) {
+        const TextStyle style{theme.panel_fill, std::min(font_size, box.height()), font,
+                              Align::kCenter};
+        const auto text = std::ranges::find_if(texts, [&](const std::string& candidate) {
+            return canvas.MeasureText(candidate, style).x + theme.spacing.tight <= box.width();
+        });
+        if (text != texts.end()) canvas.Text(box.center() + Vec2{0, y}, *text, style);
+        return text != texts.end();
+    };
+    const std::string index = "≤" + std::to_string(last.index);
+    const std::string extent = index + " t" + std::to_string(last.term);
+    const std::string values = raft::Join(items, " ");
+    std::vector<std::string> titles;  // From the most complete.
+    for (; !items.empty(); items.pop_back())
+        titles.push_back(name + ": " + raft::Join(items, " ") + (titles.empty() ? "" : " …"));
+    if (box.height() < kTwoLinesHeightMin * font_size) {
+        if (!titles.empty()) titles.insert(titles.begin(), name + " " + extent + ": " + values);
+        titles.insert(titles.end(), {name + " " + extent, name, extent, index});
+        write(titles, 0, FontKind::kRegular);
+        return;
+    }
+    std::vector<std::string> details{view.translator.Say(_("last index {index}, term {term}"),
+                                                         {{"index", std::to_string(last.index)},
+                                                          {"term", std::to_string(last.term)}}),
+                                     extent, index};
+    const float half_line = font_size * 0.52F;
+    if (titles.empty() || !write({titles.front()}, -half_line, FontKind::kSemiBold)) {
+        // The values move to the second line, where they take priority over the extent.
+        write({name + (values.empty() ? "" : " " + extent), name, index}, -half_line,
+              FontKind::kSemiBold);
+        for (std::string& title : titles) title.erase(0, name.size() + 2);
+        details.insert(details.begin(), titles.begin(), titles.end());
+    }
+    write(details, half_line, FontKind::kRegular);
+}
+
 // Draws the entries that a snapshot replaced as one block.
 void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout) {
     const Theme& theme = view.theme;
-    SnapshotBlock block = BlockOf(view, node.log().base());
+    const raft::EntryId last = node.log().base();
+    std::vector<std::string> items;
     // No heading gives the end of a snapshot in a band, so its own text must have room for that.
-    if (!IsInBand(layout, block.last_included.index)) block.items = SnapshotItems(view, node);
+    if (!IsInBand(layout, last.index)) items = SnapshotItems(view, node);
     const Rect box = SnapshotRect(theme, layout, node.log());
     if (view.style.labels_in_place) {
         // The indexes above the block give its extent.
-        EntryCell cell{.term = block.last_included.term,
-                       .label = raft::Join(block.items, " "),
-                       .has_outline = false};
+        EntryCell cell{.term = last.term, .label = raft::Join(items, " "), .has_outline = false};
         const TextStyle style{{}, theme.font_size.tiny, FontKind::kSemiBold};
-        while (!block.items.empty() &&
+        while (!items.empty() &&
                canvas.MeasureText(cell.label, style).x + kShortenedTextMargin > box.width()) {
-            block.items.pop_back();
-            cell.label = raft::Join(block.items, " ") + " …";
+            items.pop_back();
+            cell.label = raft::Join(items, " ") + " …";
         }
         DrawCellShape(canvas, theme, cell, box);
-        DrawStacked(canvas, theme, cell, block.name, box,
+        DrawStacked(canvas, theme, cell, view.Say(_("snapshot")), box,
                     {.size = style.size, .shortens_command = true});
     } else {
         const float large_size = std::floor(std::min(box.height() * 0.38F, box.width() / 11));
-        DrawSnapshot(canvas, theme, block, box,
+        DrawSnapshot(view, canvas, last, items, box,
                      std::max({large_size, layout.fonts.size, theme.font_size.tiny}));
     }
     NoteShown(view, LegendMark::kSnapshotBlock);
@@ -363,54 +408,6 @@ void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const s
     const float size = std::min({theme.font_size.small, box.height() / 2.35F, box.width() / 2.1F});
     DrawEntry(canvas, theme, {.term = term, .label = command, .has_outline = false}, box,
               {.size = size, .min_command = size / 2});
-}
-
-SnapshotBlock BlockOf(const View& view, raft::EntryId last_included) {
-    return {last_included, view.Say(_("snapshot")),
-            view.translator.Say(_("last index {index}, term {term}"),
-                                {{"index", std::to_string(last_included.index)},
-                                 {"term", std::to_string(last_included.term)}})};
-}
-
-void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
-                  float font_size) {
-    constexpr float kTwoLinesHeightMin = 2.1F;  // In font sizes.
-    const raft::EntryId last = block.last_included;
-    canvas.FillRect(box, std::min(box.width(), box.height()) * kEntryCornerRadius,
-                    theme.text_muted);
-    // Writes the first of `texts` that fits, and returns whether there was one.
-    const auto write = [&](const std::vector<std::string>& texts, float y, FontKind font) {
-        const TextStyle style{theme.panel_fill, std::min(font_size, box.height()), font,
-                              Align::kCenter};
-        const auto text = std::ranges::find_if(texts, [&](const std::string& candidate) {
-            return canvas.MeasureText(candidate, style).x + theme.spacing.tight <= box.width();
-        });
-        if (text != texts.end()) canvas.Text(box.center() + Vec2{0, y}, *text, style);
-        return text != texts.end();
-    };
-    const std::string index = "≤" + std::to_string(last.index);
-    const std::string extent = index + " t" + std::to_string(last.term);
-    const std::string values = raft::Join(block.items, " ");
-    std::vector<std::string> titles;  // From the most complete.
-    for (std::vector<std::string> items = block.items; !items.empty(); items.pop_back())
-        titles.push_back(block.name + ": " + raft::Join(items, " ") + (titles.empty() ? "" : " …"));
-    if (box.height() < kTwoLinesHeightMin * font_size) {
-        if (!titles.empty())
-            titles.insert(titles.begin(), block.name + " " + extent + ": " + values);
-        titles.insert(titles.end(), {block.name + " " + extent, block.name, extent, index});
-        write(titles, 0, FontKind::kRegular);
-        return;
-    }
-    std::vector<std::string> details{block.extent, extent, index};
-    const float half_line = font_size * 0.52F;
-    if (titles.empty() || !write({titles.front()}, -half_line, FontKind::kSemiBold)) {
-        // The values move to the second line, where they take priority over `block.extent`.
-        write({block.name + (values.empty() ? "" : " " + extent), block.name, index}, -half_line,
-              FontKind::kSemiBold);
-        for (std::string& title : titles) title.erase(0, block.name.size() + 2);
-        details.insert(details.begin(), titles.begin(), titles.end());
-    }
-    write(details, half_line, FontKind::kRegular);
 }
 
 std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node) {

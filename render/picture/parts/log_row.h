@@ -24,7 +24,7 @@ struct CellFonts {
     bool shortens_command = false;  // With an ellipsis, instead of omitting it.
 };
 
-// Draws an entry, in a log or in a message: its command, and above it in smaller print its term. In
+// Draws an entry: its command, and above it in smaller print its term. In
 // a low cell, they are side by side. A command that does not fit is replaced by its kind. Without
 // either, the term fills the cell, as in the Raft paper. Returns whether the command was drawn.
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
@@ -34,21 +34,6 @@ bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const 
 // which would say whether it is committed. `command` may be empty, and shrinks to fit.
 void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const std::string& command,
                     const Rect& box);
-
-// What the block of a snapshot shows.
-struct SnapshotBlock {
-    raft::EntryId last_included{};
-    std::string name{};                // "snapshot", or the word for a part of one.
-    std::string extent{};              // "last index 3, term 1"
-    std::vector<std::string> items{};  // Of its state machine, as from `StateItems`; may be empty.
-};
-
-// Describes a snapshot without its contents.
-[[nodiscard]] SnapshotBlock BlockOf(const View& view, raft::EntryId last_included);
-// Draws a snapshot, in a log or in a message, as one dark block. It has as much of its text as fits
-// at `font_size`.
-void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
-                  float font_size);
 
 // An earlier state of a log. A row shows how the log differs from it.
 struct EarlierLog {
