@@ -396,6 +396,10 @@ MsgId SentenceForMany(const Fact& fact) {
 FactText DescribeLikeAnswers(const StepFacts& answers) {
     FactText text = DescribeFact(answers.front());
     if (answers.size() == 1) return text;
+    // Two reads are usually made to compare their values.
+    if (const RequestEvent& reply = *RequestOf(answers.front());
+        answers.size() == 2 && reply.read_mode && reply.status == RequestStatus::kDone)
+        return {JoinSentences(text.sentence, DescribeFact(answers.back()).sentence)};
     Fact all;
     std::set<ClientId> clients;
     std::vector<LocalizedText> writes;
