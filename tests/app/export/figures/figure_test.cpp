@@ -651,7 +651,7 @@ TEST_CASE("figure: a sequence diagram has the client and the commit, unless they
     }
 }
 
-TEST_CASE("figure: an early time range of a long run has its client messages, or is banded_count") {
+TEST_CASE("figure: an early time range of a long run has its client messages, or is refused") {
     const std::string start = "cluster 3\ntimeout S1\nrun 100ms\nput x 5\nrun 100ms\n";
     std::string reads;
     for (int i = 0; i < 250; ++i) reads += "get x mode local\nrun 1ms\n";
