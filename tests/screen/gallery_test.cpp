@@ -80,11 +80,17 @@ void DrawAll(exports::OffscreenRenderer& screen, const Look& look, const std::st
 
 // Checks that every label of the cluster picture has a place, and that none covers a server or
 // another label.
-void CheckRingLabels(views::UiState& ui, const std::string& where) {
+void CheckRingLabels(const raft::sim::Cluster& cluster, views::UiState& ui,
+                     const std::string& where) {
     INFO(where);
     views::RingLayout ring = views::LastRingLayout(ui);
-    // The ring does not shrink for a label, so on a phone, a tally of many servers may lack room.
-    if (ring.seats.size() > 5 && ring.area.width() < 400) {
+    // The ring does not shrink for a label, so a phone has no room for the two tallies of a
+    // candidate in a joint configuration of more than five servers.
+    const auto is_joint_candidate = [](const raft::sim::Server& server) {
+        return server.node().candidate_votes() != nullptr && server.node().configuration().joint();
+    };
+    if (ui.layout.is_compact && cluster.servers().size() > 5 &&
+        std::ranges::any_of(cluster.servers(), is_joint_candidate)) {
         CHECK(ring.omitted_count <= 1);
     } else {
         CHECK_FALSE(FindFrameText(ui.language == kChinese ? "个标签" : "omitted"));
@@ -135,7 +141,7 @@ TEST_CASE("gallery: the cluster's text never overlaps, in any scenario and with 
                 .theme = look.theme, .language = look.language, .reduced_motion = true};
             for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             const std::string where = name + " " + NameOf(look);
-            CheckRingLabels(ui, where);
+            CheckRingLabels(workspace.run().cluster(), ui, where);
             FrameText picture = ReadFrameText();
             std::erase_if(picture.words, [&](const DrawnWord& word) {
                 return !ui.layout.main_view.Contains(word.box.center());
@@ -253,7 +259,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
                 CHECK(picture.words.size() > 3);
                 const std::string where =
                     lesson.id + " page " + std::to_string(page) + " " + NameOf(look);
-                CheckRingLabels(ui, where);
+                CheckRingLabels(workspace.run().cluster(), ui, where);
                 for (const std::string& word : ClippedWords(picture))
                     FAIL_CHECK(where << ": " << word);
                 for (const std::string& pair : OverlappingWords(picture)) {

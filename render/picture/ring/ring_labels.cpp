@@ -92,6 +92,7 @@ void AddTallyLines(const View& view, const raft::Node& node,
         if (std::exchange(title, tally.title) != tally.title)
             label.lines.push_back({tally.title, view.theme.text_muted, true});
         label.lines.push_back({.tally = tally});
+        label.spec.names_owner = true;
         // A large cluster has no room for the voters' names, so it gets a short bar.
         if (tally.voters.size() > kNamedVotersMax)
             label.lines.back().tally->box_count_max = kBarBoxes;
@@ -462,6 +463,14 @@ std::string CommandOf(const View& view, const Request& request) {
     return Abbreviated(view.translator.Say(request.Name())) + SerialSuffix(view, request.serial);
 }
 
+// Returns " (S1)" if `request` has gone to another server than `latest`, and otherwise "".
+std::string ServerSuffix(const View& view, const Request& request, const Request& latest) {
+    const raft::NodeId server = request.last_contacted_server;
+    return request.was_sent && server != latest.last_contacted_server && view.cluster.Has(server)
+               ? " (" + view.translator.Server(server) + ")"
+               : "";
+}
+
 // Returns "3 writes waiting", or "write x=1 waiting". REQUIRES: `waiting` is not empty.
 std::string WaitingText(const View& view, const Requests& waiting) {
     if (waiting.size() == 1 && waiting[0]->is_generated_load) return view.Say(_("1 write waiting"));
@@ -492,11 +501,10 @@ std::vector<Line> RequestLines(const View& view, const Request& latest, const Re
     std::vector<Line> lines{
         {view.translator.Say(_("Client {client}"), {{"client", name}}), color, true}};
     for (const Request* request : listed) {
-        std::string command = CommandOf(view, *request);
-        const raft::NodeId server = request->last_contacted_server;
-        if (request->was_sent && server != latest.last_contacted_server && view.cluster.Has(server))
-            command += " (" + view.translator.Server(server) + ")";
-        lines.push_back({command, color, false, {StatusOf(view, *request)}});
+        lines.push_back({CommandOf(view, *request) + ServerSuffix(view, *request, latest),
+                         color,
+                         false,
+                         {StatusOf(view, *request)}});
         lines.back().has_changed = HasNewStatus(view, *request);
     }
     return lines;
@@ -531,13 +539,22 @@ RingLabel ClientLabel(const View& view, Requests requests) {
         .lines = RequestLines(view, *latest, requests),
         .border = {waiting.empty() ? theme.text_muted : theme.accent, theme.normal_stroke},
         .latest_request = latest};
-    if (counts) label.lines.push_back({WaitingText(view, waiting), theme.accent, true});
+    if (counts) {
+        // With two leaders, the card must say which of them keeps the requests waiting.
+        const bool is_at_one_server = std::ranges::all_of(waiting, [&](const Request* request) {
+            return request->last_contacted_server == waiting.front()->last_contacted_server;
+        });
+        const std::string suffix =
+            is_at_one_server ? ServerSuffix(view, *waiting.front(), *latest) : "";
+        label.lines.push_back({WaitingText(view, waiting) + suffix, theme.accent, true});
+    }
     waiting.insert(waiting.begin(), latest);
     for (const Request* request : waiting) {
         const Slot slot = SlotOf(view.cluster, request->last_contacted_server);
         if (slot != kNonServerSlot && std::ranges::count(label.contacted_slots, slot) == 0)
             label.contacted_slots.push_back(slot);
     }
+    label.spec.names_owner = true;
     if (!label.contacted_slots.empty()) label.spec.owner = label.contacted_slots.front();
     std::erase_if(label.contacted_slots, [&](Slot slot) { return IsHidden(view, NodeAt(slot)); });
     return label;

@@ -545,9 +545,10 @@ class LabelPlaces {
                 const Rect& reserved)
         : ring_(ring), spec_(spec), tails_(tails), reserved_(reserved) {}
 
-    // Returns the number of labels without a place, not counting optional ones.
+    // Returns the number of faults: one for each label that is not in its own place, and one more
+    // if it has no other. Optional labels do not count.
     std::size_t PlaceAll() {
-        std::size_t missing_count = 0;
+        std::size_t fault_count = 0;
         ring_.omitted_count = 0;
         ring_.label_boxes.assign(spec_.labels.size(), std::nullopt);
         for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
@@ -555,15 +556,18 @@ class LabelPlaces {
         }
         for (const bool is_optional : {false, true}) {
             for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
-                if (spec_.labels[i].is_optional != is_optional) continue;
-                if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], false);
-                if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], true);
-                if (!ring_.label_boxes[i] && !is_optional) missing_count += 1;
-                if (!ring_.label_boxes[i] && !spec_.labels[i].repeats_caption)
-                    ring_.omitted_count += 1;
+                const LabelSpec& label = spec_.labels[i];
+                if (label.is_optional != is_optional) continue;
+                std::optional<Rect>& box = ring_.label_boxes[i];
+                if (!box) box = Place(label, false);
+                if (!box) box = Place(label, true);
+                if (!box && !is_optional) fault_count += 1;
+                if (!box && label.names_owner) box = PlaceAnywhere(label);
+                if (!box && !is_optional) fault_count += 1;
+                if (!box && !label.repeats_caption) ring_.omitted_count += 1;
             }
         }
-        return missing_count;
+        return fault_count;
     }
 
   private:
@@ -624,6 +628,27 @@ class LabelPlaces {
         if (!IsFree(ring_, box) || box.Overlaps(reserved_)) return std::nullopt;
         card_lines_.push_back(LineOfCard(ring_, box, card.owner));
         return box;
+    }
+
+    // Returns the free place that is nearest to the label's corner, or else to its server.
+    [[nodiscard]] std::optional<Rect> PlaceAnywhere(const LabelSpec& label) const {
+        constexpr int kSteps = 12;
+        const Rect bounds = ring_.area.Inset(kAreaMargin);
+        const Vec2 size = label.size_in_ems * ring_.label_font_size;
+        const std::optional<Rect> room =
+            label.corner ? RoomOfCorner(ring_, spec_, *label.corner) : std::nullopt;
+        const Vec2 goal = room ? room->center() : ring_.node_centers[label.owner];
+        std::optional<Rect> best;
+        for (int row = 0; row <= kSteps; ++row) {
+            for (int column = 0; column <= kSteps; ++column) {
+                const Vec2 step{static_cast<float>(column), static_cast<float>(row)};
+                const Rect box = AlignedIn(bounds, size, step * (1.0F / kSteps));
+                if (best && Distance(best->center(), goal) <= Distance(box.center(), goal))
+                    continue;
+                if (IsFree(ring_, box) && !box.Overlaps(reserved_) && !IsOnLine(box)) best = box;
+            }
+        }
+        return best;
     }
 
     // Above or below its server, a caption does not widen the picture.
@@ -696,8 +721,8 @@ class LabelPlaces {
     std::vector<Lane> card_lines_{};  // From servers to their cards.
 };
 
-// Adds the cuts and the labels to the servers of `ring`. Returns the number of its faults: labels
-// that need a place and have none, and a server under the hyperlinks in the corner.
+// Adds the cuts and the labels to the servers of `ring`. Returns the number of its faults: those
+// of the labels, and a server under the hyperlinks in the corner.
 std::size_t PlaceCutsAndLabels(RingLayout& ring, const RingSpec& spec) {
     CutLines cuts;
     if (!spec.partition_sides.empty()) {
@@ -1045,10 +1070,7 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     const float margin = Clamp(ring.node_radius * kTrim / length, kTrimShareMin, kTrimShareMax);
     const float start = from < ring.node_centers.size() ? margin : 0;
     const float end = to < ring.node_centers.size() ? 1 - margin : 1;
-    // A section of a parabola is a flatter parabola.
-    const float remaining_fraction = end - start;
-    return {PointOn(link, start), PointOn(link, end),
-            link.midpoint_offset * remaining_fraction * remaining_fraction};
+    return SectionOf(link, start, end);
 }
 
 float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to) {

@@ -33,6 +33,8 @@ struct LabelSpec {
     // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
     bool repeats_caption = false;  // If so, it is never counted as omitted.
+    // Its text says whose it is. Without room in its own place, it takes the nearest free one.
+    bool names_owner = false;
     // The index in `kCorners` at which a client's card stays, whichever server is its owner.
     std::optional<std::size_t> corner{};
 

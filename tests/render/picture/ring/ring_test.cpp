@@ -531,7 +531,7 @@ TEST_CASE("ring: a client that waits for one server and asks another shows both 
     Show(screen,
          "cluster 3\n" + std::string(kLed) +
              "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\nrun 100ms\n");
-    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged write x=1 waiting"));
+    CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged write x=1 waiting (S1)"));
     Show(screen, "timeout S3\nrun 100ms\n");
     CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
 }
