@@ -71,6 +71,10 @@ struct View : UiContext {
     }
     // Returns whether Play is running, as opposed to a step, the way to a page or a paced video.
     [[nodiscard]] bool InPlay() const { return app_state.latest_milestone != nullptr; }
+    // Returns the annotations of the figure's panel or, in a window, those of the current position.
+    [[nodiscard]] const std::vector<const raft::sim::Annotation*>& Annotations() const {
+        return figure_panel != nullptr ? figure_panel->annotations : app_state.annotations;
+    }
     // Returns whether the text of a page takes the place of the step's caption.
     [[nodiscard]] bool ShowsPageText() const {
         const Narration& narration = app_state.narration;

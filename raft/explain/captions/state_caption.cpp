@@ -22,21 +22,10 @@ LocalizedText ShortNameOfEntry(const Log& log, Index index, bool hides_commands)
     return FormatText(_("entry {index}"), {{"index", index}});
 }
 
-// Names the first entry that `leader` cannot commit for lack of a majority; empty if there is none.
-// An unreachable voter counts for the entries that it has, because its reply may be in flight.
+// Names the entry at `StrandedIndex`; empty if there is none.
 LocalizedText StrandedEntry(const Simulation& sim, const Node& leader, bool hides_commands) {
-    const BugSet& bugs = leader.options().bugs;
-    if (bugs.ChangesCommitQuorum() || bugs.Has(Bug::kMatchOwnLog, Bug::kMatchWhenSent)) return {};
-    const Index last_index = leader.log().last_index();
-    const Index reachable_index = QuorumValue(leader.configuration(), [&](NodeId id) -> Index {
-        if (!sim.servers.Has(id)) return 0;
-        if (AreConnected(sim, leader.id(), id)) return last_index;
-        return std::max(LastAgreement(sim, id, leader.id()),
-                        AcknowledgedIndex(sim, leader.id(), id));
-    });
-    const Index index = std::max(reachable_index, leader.commit_index()) + 1;
-    return index <= last_index ? ShortNameOfEntry(leader.log(), index, hides_commands)
-                               : LocalizedText();
+    const Index index = StrandedIndex(sim, leader);
+    return index > 0 ? ShortNameOfEntry(leader.log(), index, hides_commands) : LocalizedText();
 }
 
 // Returns the sentence for a fault that delays a leader with a majority; empty for other causes.
@@ -277,6 +266,21 @@ LocalizedText DescribeState(const Cluster& cluster, StateWording wording) {
     if (leaders.size() == 1) return StateOfOneLeader(cluster, *leaders.front(), wording);
     std::ranges::stable_sort(leaders, std::greater(), &Node::current_term);
     return StateOfLeaders(cluster, leaders, wording.hides_commands);
+}
+
+Index StrandedIndex(const Simulation& sim, const Node& leader) {
+    const BugSet& bugs = leader.options().bugs;
+    if (bugs.ChangesCommitQuorum() || bugs.Has(Bug::kMatchOwnLog, Bug::kMatchWhenSent)) return 0;
+    const Index last_index = leader.log().last_index();
+    // An unreachable voter counts for the entries that it has, because its reply may be in flight.
+    const Index reachable_index = QuorumValue(leader.configuration(), [&](NodeId id) -> Index {
+        if (!sim.servers.Has(id)) return 0;
+        if (AreConnected(sim, leader.id(), id)) return last_index;
+        return std::max(LastAgreement(sim, id, leader.id()),
+                        AcknowledgedIndex(sim, leader.id(), id));
+    });
+    const Index index = std::max(reachable_index, leader.commit_index()) + 1;
+    return index <= last_index ? index : 0;
 }
 
 LocalizedText DescribeWaitForLeader(const Request& request) {

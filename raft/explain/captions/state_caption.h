@@ -22,6 +22,10 @@ struct StateWording {
 // tests/raft/explain/facts/stated_causes_test.cpp.
 [[nodiscard]] LocalizedText DescribeState(const Cluster& cluster, StateWording wording = {});
 
+// Returns the first entry that `leader` cannot commit for lack of a majority, or 0. It is the one
+// that `DescribeState` names.
+[[nodiscard]] Index StrandedIndex(const Simulation& sim, const Node& leader);
+
 // Says that there is no leader, and that the client of `request` waits for one.
 [[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);
 

@@ -6,8 +6,8 @@
 #include <numeric>
 #include <set>
 
+#include "raft/explain/captions/state_caption.h"
 #include "render/picture/logs/log_scene.h"
-#include "render/picture/parts/annotations.h"
 #include "render/picture/parts/shapes.h"
 
 namespace render::views {
@@ -70,9 +70,17 @@ std::vector<Index> MentionedIndexes(const View& view) {
         if (target.kind == TargetKind::kEntry) indexes.push_back(target.secondary_id);
     }
     AddEnds(app_state.narration.highlighted_targets, indexes);
-    for (const raft::sim::Annotation* annotation : AnnotationsOf(view)) {
+    for (const raft::sim::Annotation* annotation : view.Annotations()) {
         AddEnds(annotation->targets, indexes);
         AddEnds(annotation->arrow_targets, indexes);
+    }
+    // Without a sentence for the step, the headline tells the state.
+    if (app_state.step == nullptr || app_state.step->sentence.empty()) {
+        for (const Server* server : ShownServers(view)) {
+            if (server->up() && server->node().leading() != nullptr)
+                indexes.push_back(
+                    raft::explain::StrandedIndex(view.cluster.simulation(), server->node()));
+        }
     }
     const raft::explain::IndexRange named = app_state.step != nullptr ? app_state.step->entries
                                             : view.InPlay() ? app_state.latest_milestone->entries()
@@ -111,12 +119,6 @@ std::vector<Index> KeyIndexes(const View& view) {
     });
     const std::set<Index> conflicts = FirstConflicts(view);
     indexes.insert(indexes.end(), conflicts.rbegin(), conflicts.rend());
-    // The entry that a leader is waiting to commit.
-    add([](const Server& server, const raft::Node& node) {
-        const bool waits =
-            node.leading() != nullptr && node.commit_index() < node.log().last_index();
-        return server.up() && waits ? node.commit_index() + 1 : 0;
-    });
     add([](const Server& server, const raft::Node& /*node*/) {
         const std::vector<Index>& damaged = server.disk().damaged_indexes();
         return damaged.empty() ? 0 : damaged.front();

@@ -141,7 +141,6 @@ class LogLayouter {
             return std::nullopt;
         }
         columns_.has_bare_terms |= HasBareTerms();
-        columns_.has_bands |= scene_.has_bands();
         PlaceRows();
         PlaceHeaderAndFooter();
         return std::move(scene_);
@@ -592,7 +591,7 @@ class LogLayouter {
     // ---- The columns of a figure ----
 
     // Returns the part of the `available` width that a slide does not leave to the cluster.
-    [[nodiscard]] float WidthOnSlide(float available) const {
+    [[nodiscard]] float WidthBesideCluster(float available) const {
         const float head_width = scene_.row.top_left.x - scene_.left;
         return is_printed_
                    ? available
@@ -625,7 +624,7 @@ class LogLayouter {
             return std::min(pitch, wanted);
         }
         // A slide takes more only if the terms would have to shrink.
-        const float slide_width = WidthOnSlide(available);
+        const float slide_width = WidthBesideCluster(available);
         const float min_pitch =
             std::min(columns_.full_size_column_pitch, (available - reserved_width) / count);
         return Clamp((slide_width - reserved_width) / count, min_pitch,
@@ -650,7 +649,7 @@ class LogLayouter {
             view_.report->is_crowded = true;
             ChooseIndexes(OwnColumns());
             const float margin = std::max(columns_.margin_right, columns_.bracket_width);
-            LayOutBands(std::max(WidthOnSlide(available) - margin, available / 4),
+            LayOutBands(std::max(WidthBesideCluster(available) - margin, available / 4),
                         std::max(scene_.font_size * kCommandPitchMin, PitchForTerms()),
                         index_count());
         }
@@ -889,7 +888,6 @@ class LogLayouter {
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
         LogRowLayout row = scene_.row;
         motion_.rows.resize(view_.cluster.servers().size());
-        const Index end = row.first_index + row.column_count;
         ForgetAnchors();
         std::vector<Slot> slots = ShownSlots(view_);
         const std::vector<std::size_t> sides =
@@ -905,9 +903,12 @@ class LogLayouter {
             row.commit_lag = EaseMark(motion_.rows[slot].commit, server.node().commit_index());
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
-            for (Index index = std::max(row.first_index, server.node().log().first_index());
-                 index < end; index = NextColumn(row, index))
+            const raft::Log& entries = server.node().log();
+            for (Index index = std::max(row.first_index, entries.first_index());
+                 index <= entries.last_index(); index = NextColumn(row, index)) {
+                columns_.has_bands |= IsInBand(row, index);
                 columns_.has_skipped_entries |= !IsInBand(row, index) && server.WhySkipped(index);
+            }
             row.top_left.y += row.row_pitch + (scene_.is_in_window ? 0 : BraceRoom(log));
         }
         ForgetAnchors();
@@ -1056,7 +1057,7 @@ void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
     std::set<Index> indexes;
     for (Index index = row.first_index; index < end; index = NextColumn(row, index))
         indexes.insert(index);
-    for (const raft::sim::Annotation* annotation : AnnotationsOf(view)) {
+    for (const raft::sim::Annotation* annotation : view.Annotations()) {
         for (const auto* targets : {&annotation->targets, &annotation->arrow_targets}) {
             for (const auto& entry : targets->entries) {
                 if (entry.index >= row.first_index && entry.index < end)

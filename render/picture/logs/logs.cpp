@@ -1,6 +1,5 @@
 // The logs view: draws the scene of the logs, and handles the pointer and the keyboard.
 #include <algorithm>
-#include <cmath>
 #include <optional>
 #include <string>
 #include <vector>
@@ -136,18 +135,21 @@ class LogsWindow {
     // An entry in a band is too narrow to aim at, so a drag, the wheel and the arrow keys move the
     // selection. The plain wheel scrolls the rows instead, unless they all fit.
     void HandleSteps(bool rows_fit) const {
+        struct Gesture {
+            bool began_on_entry = false;
+            float distance = 0;  // In entries. A trackpad sends fractions of one.
+        };
         const ImGuiIO& io = ImGui::GetIO();
-        int steps = 0;
-        if (ImGui::IsItemActive() && !ImGui::IsItemActivated()) {
-            const auto step_at = [&](float x) {
-                const float step_width = scene_.row.column_pitch / 2;
-                return static_cast<int>(std::round((x - io.MouseClickedPos[0].x) / step_width));
-            };
-            steps = step_at(io.MousePos.x) - step_at(io.MousePosPrev.x);
+        Gesture& gesture = view_.ViewState<Gesture>();
+        if (ImGui::IsItemActivated()) {
+            gesture = {.began_on_entry = view_.ui.hovered_target.kind == TargetKind::kEntry};
+        } else if (ImGui::IsItemActive() && gesture.began_on_entry) {
+            gesture.distance += io.MouseDelta.x / (scene_.row.column_pitch / 2);
         } else if (ImGui::IsItemHovered()) {
-            const float wheel = io.MouseWheelH + (rows_fit || io.KeyShift ? io.MouseWheel : 0);
-            steps = int{wheel < 0} - int{wheel > 0};
+            gesture.distance -= io.MouseWheelH + (rows_fit || io.KeyShift ? io.MouseWheel : 0);
         }
+        int steps = static_cast<int>(gesture.distance);
+        gesture.distance -= static_cast<float>(steps);
         if (scene_.has_bands() && style_.shows_controls) {
             const FocusResult focus = AddTabStop("###log-entries", scene_.body);
             if (focus.focused) steps += TakeArrowStep();
@@ -157,14 +159,15 @@ class LogsWindow {
         if (steps != 0) MoveSelection(steps);
     }
 
-    // Selects it in the log of the selected server, or else in the most up-to-date one.
+    // Selects it in the log of the selected server, or else in the first row that has entries.
     void SelectLastEntry() const {
-        const auto log_end = [](const raft::sim::Server& one) { return one.node().log().last(); };
         const raft::sim::Server* server = ServerAt(view_.cluster, view_.ui.selected_target);
-        if (server == nullptr)
-            server = &*std::ranges::max_element(view_.cluster.servers(), {}, log_end);
-        view_.PostIntent(Select{
-            {TargetKind::kEntry, SlotOf(view_.cluster, server->id()), log_end(*server).index}});
+        for (const PlacedLog& log : scene_.logs) {
+            if (server == nullptr || server->node().log().empty()) server = log.server;
+        }
+        if (server == nullptr || server->node().log().empty()) return;
+        view_.PostIntent(Select{{TargetKind::kEntry, SlotOf(view_.cluster, server->id()),
+                                 server->node().log().last_index()}});
     }
 
     void HandlePointer() {

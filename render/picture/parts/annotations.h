@@ -80,11 +80,4 @@ struct FigureSettings {
 // `theme` is that of the picture, which large text may have made smaller than `view.theme`.
 void DrawAnnotated(const View& view, Theme theme, const std::function<void(const View&)>& draw);
 
-// Returns the annotations of the figure's panel or, in a window, those of the current position.
-[[nodiscard]] inline const std::vector<const raft::sim::Annotation*>& AnnotationsOf(
-    const View& view) {
-    return view.figure_panel != nullptr ? view.figure_panel->annotations
-                                        : view.app_state.annotations;
-}
-
 }  // namespace render::views

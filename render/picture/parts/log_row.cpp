@@ -203,9 +203,10 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
     const Theme& theme = view.theme;
     const raft::EntryId last = node.log().base();
     std::vector<std::string> items;
-    // No heading gives the end of a snapshot in a band, so its own text must have room for that.
-    if (!IsInBand(layout, last.index)) items = SnapshotItems(view, node);
     const Rect box = SnapshotRect(theme, layout, node.log());
+    // No heading gives the end of a snapshot in a band, so its own text must have room for that.
+    if (!IsInBand(layout, last.index) || box.width() >= 3 * layout.column_pitch)
+        items = SnapshotItems(view, node);
     if (view.style.labels_in_place) {
         // The indexes above the block give its extent.
         EntryCell cell{.term = last.term, .label = raft::Join(items, " "), .has_outline = false};

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/explain/captions/state_caption.h"
 #include "raft/sim/history/stepping.h"
 #include "raft/sim/types/print.h"
 #include "render/picture/logs/log_scene.h"
@@ -117,7 +118,9 @@ void CheckRows(const View& view, const LogScene& scene) {
 // Returns how many of the indexes that the caption names were checked in a layout with bands.
 int CheckLayouts(HeadlessScreen& screen) {
     const raft::sim::Cluster& cluster = screen.history.cluster();
-    const std::string sentence = screen.step.sentence.english();
+    const std::string sentence = screen.step.sentence.empty()
+                                     ? raft::explain::DescribeState(cluster).english()
+                                     : screen.step.sentence.english();
     std::set<Index> named = IndexesNamedIn(sentence, cluster);
     std::erase_if(named, [&](Index index) { return !IsInSomeLog(cluster, index); });
     int checked_count = 0;
@@ -275,12 +278,14 @@ TEST_CASE_FIXTURE(LongLogs,
     REQUIRE(ui.selected_target.kind == TargetKind::kEntry);
     REQUIRE((index > 20 && index < 180));
     CHECK_FALSE(IsInBand(Scene().row, index));
-    ImGui::GetIO().AddMouseWheelEvent(0, -1);
-    for (int i = 0; i < 2; ++i) Frame();
+    for (int i = 0; i < 4; ++i) {
+        ImGui::GetIO().AddMouseWheelEvent(0, -0.25F);
+        Frame();
+    }
     CHECK(selected_index() == index + 1);
     const LogScene scene = Scene();
     const Vec2 cell{CellRect(kTheme, scene.row, index + 1).center().x, InBand().y};
-    Drag(cell, cell - Vec2{scene.row.column_pitch / 2, 0});
+    Drag(cell, cell - Vec2{scene.row.column_pitch * 0.7F, 0});
     CHECK(selected_index() == index);
 }
 
