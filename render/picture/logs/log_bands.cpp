@@ -8,6 +8,7 @@
 
 #include "raft/explain/captions/state_caption.h"
 #include "render/picture/logs/log_scene.h"
+#include "render/picture/parts/annotations.h"
 #include "render/picture/parts/shapes.h"
 
 namespace render::views {

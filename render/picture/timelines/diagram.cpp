@@ -816,8 +816,8 @@ class Diagram {
     // nothing.
     std::size_t LabelRequests() {
         constexpr float kBroadcastWidthMax = 1.5F;  // From its first request on, in font sizes.
-        using Requests = std::map<std::string, std::vector<const MessageArrow*>>;  // By content.
-        std::map<std::pair<Micros, std::size_t>, Requests> broadcasts;
+        using ArrowsByContent = std::map<std::string, std::vector<const MessageArrow*>>;
+        std::map<std::pair<Micros, std::size_t>, ArrowsByContent> broadcasts;
         std::map<std::size_t, Micros> broadcast_times;  // The latest of each lane.
         for (const MessageArrow& arrow : scene_.arrows) {
             const auto [from, to] = LineOf(arrow);
