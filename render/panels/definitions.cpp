@@ -247,8 +247,9 @@ void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::s
                 std::min(match.begin + match.length, line_offsets[i] + line.size());
             if (begin >= end) continue;
             const Vec2 at = position(i);
-            const float left =
-                at.x - underline_canvas.MeasureText(line, style).x * AlignFraction(style.align);
+            float left = at.x;
+            if (style.align != Align::kLeft)
+                left -= underline_canvas.MeasureText(line, style).x * AlignFraction(style.align);
             const auto x_of = [&](std::size_t offset) {
                 return left +
                        underline_canvas.MeasureText(line.substr(0, offset - line_offsets[i]), style)

@@ -74,8 +74,10 @@ std::vector<GlossaryMatch> FindGlossaryTerms(std::string_view text) {
     for (std::size_t at = 0; at < lowercase.size(); ++at) {
         if (at > 0 && is_word_char_at(at - 1) && is_word_char_at(at)) continue;
         for (const GlossarySpelling& spelling : kIndex[static_cast<unsigned char>(lowercase[at])]) {
-            if (lowercase.compare(at, spelling.lowercase.size(), spelling.lowercase) != 0) continue;
             std::size_t end = at + spelling.lowercase.size();
+            // The last byte rules out most spellings quickly.
+            if (end > lowercase.size() || lowercase[end - 1] != spelling.lowercase.back()) continue;
+            if (lowercase.compare(at, spelling.lowercase.size(), spelling.lowercase) != 0) continue;
             if (is_word_char_at(end - 1) && is_word_char_at(end) && lowercase[end] == 's') ++end;
             if (is_word_char_at(end - 1) && is_word_char_at(end)) continue;
             if (spelling.entry != nullptr) matches.push_back({at, end - at, spelling.entry});

@@ -34,6 +34,11 @@ constexpr float kStateRuleIndent = 0.3F;  // Of the vertical line in the column 
 // are selected. Neighbors that the page is about share one pointer.
 void PointAtEntries(const View& view, Canvas& canvas, const PlacedLog& log, Index end,
                     bool at_subjects) {
+    const Narration& page = view.app_state.narration;
+    // A band has many ribs, and usually nothing is pointed at.
+    if (page.highlighted_targets.entries.empty() && page.selected_targets.empty() &&
+        view.ui.selected_target.kind != TargetKind::kEntry)
+        return;
     const LogRowLayout& row = log.row_layout;
     const float margin = Clamp(row.cell_height * 0.05F, 2 * view.theme.scale, 4 * view.theme.scale);
     const auto target_at = [&](Index index) {

@@ -905,9 +905,12 @@ class LogLayouter {
             log.is_shaded = raft::Contains(shaded, server.id());
             const raft::Log& entries = server.node().log();
             for (Index index = std::max(row.first_index, entries.first_index());
-                 index <= entries.last_index(); index = NextColumn(row, index)) {
-                columns_.has_bands |= IsInBand(row, index);
-                columns_.has_skipped_entries |= !IsInBand(row, index) && server.WhySkipped(index);
+                 index <= entries.last_index();) {
+                const bool is_band = IsInBand(row, index);
+                columns_.has_bands |= is_band;
+                columns_.has_skipped_entries |= !is_band && server.WhySkipped(index);
+                index = is_band ? EndOfBand(row, index, entries.last_index() + 1)
+                                : NextColumn(row, index);
             }
             row.top_left.y += row.row_pitch + (scene_.is_in_window ? 0 : BraceRoom(log));
         }

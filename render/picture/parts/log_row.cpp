@@ -275,13 +275,6 @@ float TextOpacity(float openness) {
     return Clamp(2.5F * openness - 1.5F, 0.0F, 1.0F);
 }
 
-// Returns the index after the band that holds `index`, or `limit` if that is lower.
-Index EndOfBand(const LogRowLayout& layout, Index index, Index limit) {
-    const LogColumn* column = &ColumnHolding(layout.columns, index);
-    while (column->is_band()) ++column;
-    return std::min(column->first_index, limit);
-}
-
 // Draws the entries [`first`, `end`) of a band, as far as x = `right`. A rib has the color of the
 // term of its first entry. REQUIRES: the commitIndex does not lie between two of them.
 void DrawBand(const View& view, Canvas& canvas, const raft::Node& node, const LogRowLayout& layout,
@@ -490,6 +483,12 @@ std::optional<Index> IndexAt(const LogRowLayout& layout, float x) {
 
 bool IsInBand(const LogRowLayout& layout, Index index) {
     return !layout.columns.empty() && ColumnHolding(layout.columns, index).is_band();
+}
+
+Index EndOfBand(const LogRowLayout& layout, Index index, Index limit) {
+    const LogColumn* column = &ColumnHolding(layout.columns, index);
+    while (column->is_band()) ++column;
+    return std::min(column->first_index, limit);
 }
 
 Index NextColumn(const LogRowLayout& layout, Index index) {

@@ -131,6 +131,9 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 // empty.
 [[nodiscard]] std::optional<raft::Index> IndexAt(const LogRowLayout& layout, float x);
 [[nodiscard]] bool IsInBand(const LogRowLayout& layout, raft::Index index);
+// Returns the index after the band that holds `index`, or `limit` if that is lower.
+[[nodiscard]] raft::Index EndOfBand(const LogRowLayout& layout, raft::Index index,
+                                    raft::Index limit);
 // Returns the first index of the next column or, in a band, of the next rib. A loop that advances
 // like this takes a time that depends on the width of the row, and not on the length of the log.
 [[nodiscard]] raft::Index NextColumn(const LogRowLayout& layout, raft::Index index);
