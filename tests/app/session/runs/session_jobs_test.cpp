@@ -134,10 +134,10 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
 TEST_CASE("session: a link to far away is followed while one looks on") {
     session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
     views::UiState ui;
-    const std::string far = "#&do=seed+2;cluster+5;load+1000/s;5s";
+    const std::string far = "#&do=seed+2;cluster+5;load+1000/s;20s";
     CheckWork(workspace, [&] { session::OpenLink(workspace, ui, far); });
     CHECK(ui.toast_text.empty());
-    CHECK(workspace.run().cluster().now() == 5 * raft::sim::kSecond);
+    CHECK(workspace.run().cluster().now() == 20 * raft::sim::kSecond);
     const auto link = session::ParseLink(far);
     const auto there =
         session::WorkspaceAt(link.value(), std::move(session::ScriptOf(link.value()).value()));
@@ -148,7 +148,7 @@ TEST_CASE("session: a link to far away is followed while one looks on") {
 TEST_CASE("session: a text that comes late is prepared while one looks on") {
     const TempDir folder;
     const std::string path = folder.At("late.raft");
-    for (const char* const way : {"run 5s\n", "goto 5s\n"}) {
+    for (const char* const way : {"run 20s\n", "goto 20s\n"}) {
         INFO(way);
         std::ofstream(path) << kHeavy << way << "say \"At last.\"\n"
                             << way << "say \"Once more.\"\n";
@@ -166,7 +166,7 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
             workspace.Apply(views::PageRequest{});
             CHECK(LookOn(workspace) > 1);
             CHECK(workspace.run().narration().text.english() == "Once more.");
-            CHECK(workspace.run().cluster().now() == 10 * raft::sim::kSecond);
+            CHECK(workspace.run().cluster().now() == 40 * raft::sim::kSecond);
         }
     }
 }
