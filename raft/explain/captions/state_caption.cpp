@@ -77,6 +77,22 @@ LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader, bool h
     return {};
 }
 
+// Returns a follower that would reject the next AppendEntries of `leader`, which probes its log.
+std::optional<NodeId> ProbedFollower(const Simulation& sim, const Node& leader) {
+    for (const Progress& progress : leader.leading()->progress) {
+        if (progress.state != ProgressState::kProbe || !sim.servers.Has(progress.id) ||
+            !AreConnected(sim, leader.id(), progress.id))
+            continue;
+        const Node& follower = sim.servers[progress.id].node();
+        const Index previous = progress.next_index - 1;
+        const std::optional<Term> term = leader.log().TermAt(previous);
+        if (term && follower.current_term() <= leader.current_term() &&
+            previous >= follower.log().base().index && !follower.log().Matches({*term, previous}))
+            return progress.id;
+    }
+    return std::nullopt;
+}
+
 // Of the running candidates that reach a majority, returns those with the highest term.
 std::vector<NodeId> LatestCandidates(const Cluster& cluster) {
     const Simulation& sim = cluster.simulation();
@@ -169,6 +185,11 @@ LocalizedText StateOfOneLeader(const Cluster& cluster, const Node& leader, State
             return say(_("{leader} leads, and brings the learner {server} up to date."),
                        {"server", PrintServer(learner)});
         }
+    }
+    if (const std::optional<NodeId> follower = ProbedFollower(sim, leader)) {
+        return say(
+            _("{leader} leads, and searches for the point where {server}'s log matches its own."),
+            {"server", PrintServer(*follower)});
     }
     std::vector<NodeId> missing = configuration.voters;
     std::erase_if(missing, [&](NodeId voter) { return AreConnected(sim, id, voter); });

@@ -800,6 +800,14 @@ constexpr CauseKind kSituations[] = {
                 Contains(Neighbors(s.cluster, s.server), learner) &&
                 NeedsRepair(s.cluster, s.server, learner);
      }},
+    {"{a} leads, and searches for the point where {c}'s log matches its own.",
+     [](const Statement& s) {
+         const NodeId follower = Named(s, "c");
+         const Node& leader = s.NodeOf(s.server);
+         const Index previous = leader.leading()->ProgressOf(follower)->next_index - 1;
+         return LeadsWithMajority(s) && Contains(Neighbors(s.cluster, s.server), follower) &&
+                s.NodeOf(follower).log().TermAt(previous) != leader.log().TermAt(previous);
+     }},
     {"Too few voters are running, so {a} cannot commit {entry}.",
      [](const Statement& s) { return Lead(s, 1) && !EnoughRun(s) && NeverCommits(s, s.server); }},
     {"{a} cannot reach a majority, so it cannot commit {entry}.",
