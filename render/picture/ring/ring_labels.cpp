@@ -514,6 +514,12 @@ std::vector<Line> RequestLines(const View& view, const Request& latest, const Re
 // not empty. If too many wait, the card counts them.
 RingLabel ClientLabel(const View& view, Requests requests) {
     const Request* latest = requests.back();
+    // Answers need not arrive in order. A former leader's come last, and matter most.
+    if (!latest->waiting()) {
+        latest = *std::ranges::max_element(requests, {}, [](const Request* request) {
+            return request->waiting() ? 0 : request->cause;
+        });
+    }
     const bool has_table = view.style.lists_finished_requests && !latest->is_generated_load;
     const std::size_t rows_max = has_table ? 3 : 1;
     Requests waiting;

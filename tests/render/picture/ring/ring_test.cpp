@@ -526,6 +526,14 @@ TEST_CASE("ring: no client is omitted silently") {
     CHECK(screen.ShowsTextOnStage("2 more clients"));
 }
 
+TEST_CASE("ring: a client's card shows its latest answer, also if that is to an earlier request") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3\n" + std::string(kLed) +
+                     "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\n"
+                     "run 30ms\nheal\nrun 70ms\n");
+    CHECK(screen.ShowsTextOnStage("C1: write x=1 overwritten"));
+}
+
 TEST_CASE("ring: a client that waits for one server and asks another shows both on its card") {
     HeadlessScreen screen;
     Show(screen,
