@@ -130,6 +130,18 @@ class LogsWindow {
         target.secondary_id = Clamp(static_cast<Index>(std::max<std::int64_t>(index, 0)),
                                     log.first_index(), log.last_index());
         view_.PostIntent(Select{target});
+        if (view_.ui.why_not_goal)
+            AskWhyNot(view_.cluster.servers()[target.id], target.secondary_id);
+    }
+
+    // Asks "why not?" about an uncommitted entry or an empty cell. For a committed entry, it closes
+    // that card, which would cover the entry's details.
+    void AskWhyNot(const raft::sim::Server& server, Index index) const {
+        using Kind = raft::sim::Goal::Kind;
+        const raft::Log& log = server.node().log();
+        if (view_.cluster.IsCommitted(log, index)) return view_.ui.why_not_goal.reset();
+        OpenWhyNot(view_,
+                   {index > log.last_index() ? Kind::kApplied : Kind::kCommit, server.id(), index});
     }
 
     // An entry in a band is too narrow to aim at, so a drag, the wheel and the arrow keys move the
@@ -177,8 +189,7 @@ class LogsWindow {
                    p.y < log.row_layout.top_left.y + log.row_layout.row_pitch;
         });
         if (placed_log == scene_.logs.end()) return;
-        const raft::NodeId id = placed_log->server->id();
-        const Slot slot = SlotOf(view_.cluster, id);
+        const Slot slot = SlotOf(view_.cluster, placed_log->server->id());
         const bool clicked = ImGui::IsItemClicked();
         if (p.x < scene_.entries_left() && clicked) ActivateRowHead(slot, p);
         const LogRowLayout& row = placed_log->row_layout;
@@ -195,12 +206,8 @@ class LogsWindow {
                 hovered_rib_ = Rect{top, top + Vec2{0, row.cell_height}}.Inset(-theme_.thin_stroke);
             }
         }
-        // A click on an uncommitted entry or an empty cell asks "why not?".
-        using Kind = raft::sim::Goal::Kind;
-        if (clicked && index <= scene_.last_index && !view_.cluster.is_draw_only() &&
-            !view_.cluster.IsCommitted(log, index))
-            OpenWhyNot(view_,
-                       {index > log.last_index() ? Kind::kApplied : Kind::kCommit, id, index});
+        if (clicked && index <= scene_.last_index && !view_.cluster.is_draw_only())
+            AskWhyNot(*placed_log->server, index);
     }
 
     const View& view_;
