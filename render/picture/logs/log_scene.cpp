@@ -279,8 +279,8 @@ class LogLayouter {
         // In a low panel, leave most of the height to the rows.
         while (line_count > 2 && static_cast<float>(line_count) * line_height > area_.height() / 3)
             --line_count;
-        tallies_height_ =
-            std::max(static_cast<float>(line_count) * line_height, free_lines * large_height);
+        reserved_height_ = free_lines * large_height;
+        tallies_height_ = std::max(static_cast<float>(line_count) * line_height, reserved_height_);
     }
 
     // Adds what all panels of a figure must have room for: nextIndex, commands, states and
@@ -438,6 +438,12 @@ class LogLayouter {
         if (style_.stretches_entries && !scene_.tallies.empty() && !scene_.comparison &&
             spare_height < 5 * footer_height)
             footer_height_ = 0;
+        // So does a tally beyond the reserved lines, which would otherwise reshape every entry.
+        if (reserved_height_ > 0 && tallies_height_ > reserved_height_ && !scene_.comparison &&
+            !view_.ui.logs_show_progress) {
+            tallies_height_ = std::max(tallies_height_, reserved_height_ + footer_height_);
+            footer_height_ = 0;
+        }
         const float title_height = theme_.font_size.body * 1.4F;
         const bool has_title =
             area_ == style_.titled_log_area && spare_height >= footer_height + title_height;
@@ -971,7 +977,8 @@ class LogLayouter {
     const bool is_printed_ = style_.shared_log_columns != nullptr && columns_.slide_size.x == 0;
     bool is_about_progress_ = false;  // matchIndex and nextIndex are the subject, and so are large.
     float tallies_height_ = 0;
-    float term_font_size_ = 0;  // See `PitchForTerms`; 0 if the columns need no room for it.
+    float reserved_height_ = 0;  // For the tallies, also while there are none.
+    float term_font_size_ = 0;   // See `PitchForTerms`; 0 if the columns need no room for it.
     bool shows_commands_ = true;
     float title_height_ = 0;   // 0 if there is no title.
     float footer_height_ = 0;  // 0 if there is no footer.

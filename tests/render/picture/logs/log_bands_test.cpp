@@ -289,6 +289,45 @@ TEST_CASE_FIXTURE(LongLogs,
     CHECK(selected_index() == index);
 }
 
+TEST_CASE_FIXTURE(LongLogs, "logs: the card that says why not follows the selected entry") {
+    Click(InBand());
+    Play("isolate S1\nput x 1 to S1\nput x 2 to S1\nrun 10ms\n");
+    Frame();
+    Click({CellRect(kTheme, Scene().row, 202).center().x, InBand().y});
+    REQUIRE(ui.why_not_goal);
+    const auto select_previous = [&] {
+        ImGui::GetIO().AddMouseWheelEvent(0, 1);
+        for (int i = 0; i < 2; ++i) Frame();
+    };
+    select_previous();
+    CHECK(ui.why_not_goal.value().index == 201);
+    select_previous();
+    CHECK(selected_index() == 200);
+    CHECK_FALSE(ui.why_not_goal);
+}
+
+TEST_CASE("logs: in a low window, a second tally changes neither the rows nor the columns") {
+    HeadlessScreen screen({1216, 648});  // The default window on a screen of 1280x720.
+    screen.ui.reduced_motion = true;
+    const auto scene_after = [&](const std::string& commands) {
+        screen.Play(commands);
+        screen.Frame();
+        const Rect area = screen.Layout().logs;
+        RecordingCanvas metrics;
+        LogMotion still;
+        LogScene scene;
+        screen.Draw(
+            [&](const View& view) { scene = LogSceneOf(view, metrics, area, still).value(); });
+        return scene;
+    };
+    const LogScene one =
+        scene_after("cluster 5\ntimeout S1\nrun 50ms\nisolate S1\nput x 1 to S1\nrun 20ms\n");
+    const LogScene two = scene_after("timeout S2\n");
+    REQUIRE(two.tallies.size() == 2);
+    CHECK(two.row.cell_height == doctest::Approx(one.row.cell_height));
+    CHECK(two.row.column_pitch == doctest::Approx(one.row.column_pitch));
+}
+
 TEST_CASE_FIXTURE(LongLogs, "bands: Tab reaches the logs, and the arrow keys then move by one") {
     for (int i = 0; i < 60 && ui.selected_target.kind != TargetKind::kEntry; ++i) {
         Press(ImGuiKey_Tab);
