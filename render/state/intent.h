@@ -240,7 +240,8 @@ using AnalysisIntent =
 // ---- Intents that change only `UiState` (render/state/ui_state.cpp) ----
 
 struct Select {
-    Target target{};  // `kNone` clears the selection.
+    Target target{};          // `kNone` clears the selection.
+    bool keeps_logs = false;  // An entry's fields must not take the place of the logs.
 
     bool operator==(const Select&) const = default;
 };

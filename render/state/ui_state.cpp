@@ -118,9 +118,9 @@ struct UiIntentHandler {
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.why_event_id.reset();
         if (select.target.kind == TargetKind::kEvent) Ask(ui, select.target.id);
-        // An entry has no menu, so a click shows its fields, unless they would cover the logs.
+        // An entry has no menu, so its fields are the only response to a click.
         if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("server")) &&
-            DockView(ui) != ViewById("logs"))
+            !(select.keeps_logs && DockView(ui) == ViewById("logs")))
             ui.dock_view = ViewById("server");
     }
     void operator()(const AskWhy& ask) const {

@@ -129,7 +129,7 @@ class LogsWindow {
         const auto index = static_cast<std::int64_t>(target.secondary_id) + distance;
         target.secondary_id = Clamp(static_cast<Index>(std::max<std::int64_t>(index, 0)),
                                     log.first_index(), log.last_index());
-        view_.PostIntent(Select{target});
+        view_.PostIntent(Select{.target = target, .keeps_logs = true});
         if (view_.ui.why_not_goal)
             AskWhyNot(view_.cluster.servers()[target.id], target.secondary_id);
     }
@@ -178,8 +178,9 @@ class LogsWindow {
             if (server == nullptr || server->node().log().empty()) server = log.server;
         }
         if (server == nullptr || server->node().log().empty()) return;
-        view_.PostIntent(Select{{TargetKind::kEntry, SlotOf(view_.cluster, server->id()),
-                                 server->node().log().last_index()}});
+        const Target target{TargetKind::kEntry, SlotOf(view_.cluster, server->id()),
+                            server->node().log().last_index()};
+        view_.PostIntent(Select{.target = target, .keeps_logs = true});
     }
 
     void HandlePointer() {
@@ -200,7 +201,10 @@ class LogsWindow {
         if (index >= log.first_index() && index <= log.last_index() &&
             !raft::sim::IsHole(log.At(index))) {
             view_.ui.hovered_target = {TargetKind::kEntry, slot, index};
-            if (clicked) view_.PostIntent(Select{view_.ui.hovered_target});
+            // With bands, the click may begin a drag along the log.
+            if (clicked)
+                view_.PostIntent(
+                    Select{.target = view_.ui.hovered_target, .keeps_logs = scene_.has_bands()});
             if (IsInBand(row, index)) {
                 const Vec2 top{CellRect(theme_, row, index).center().x, row.top_left.y};
                 hovered_rib_ = Rect{top, top + Vec2{0, row.cell_height}}.Inset(-theme_.thin_stroke);
