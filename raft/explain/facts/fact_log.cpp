@@ -779,10 +779,15 @@ void FactLog::AddHeldBack(const Event& event, const CommitHeldBack& body) {
     if (body.reason != HoldBackReason::kOlderTerm ||
         std::exchange(held_back_entry_, held_back) == held_back)
         return;
-    const bool is_committed = std::ranges::any_of(entries_, [&](const TrackedEntry& tracked) {
-        return tracked.is_committed && tracked.entry.id.index == body.index &&
-               tracked.holders.contains(*event.server);
-    });
+    const auto is_that_entry = [&](const TrackedEntry& other) {
+        return other.entry.id.index == body.index && other.holders.contains(*event.server);
+    };
+    // The entries of generated load are not tracked. With correct rules, a leader has all that are
+    // committed.
+    const auto found = std::ranges::find_if(entries_, is_that_entry);
+    const bool is_committed = found != entries_.end()
+                                  ? found->is_committed
+                                  : event.bugs.empty() && body.index <= committed_index_;
     SetRange(Write(FactAt(event, facts::HeldBack{is_committed}, body.current_term)), body.index,
              body.index);
 }
