@@ -129,6 +129,18 @@ static bool IsMajor(const Fact& milestone) {
            !milestone.is_about_noops();
 }
 
+// Returns the last of `milestones`. A crash or a restart also names the other servers that did so
+// at that instant.
+static Fact LatestWithSimultaneous(std::span<const Fact> milestones) {
+    Fact latest = milestones.back();
+    if (!latest.Is<facts::Crashed, facts::Restarted>()) return latest;
+    for (auto fact = milestones.rbegin(); fact != milestones.rend() && fact->at == latest.at;
+         ++fact) {
+        if (fact->body.index() == latest.body.index()) AddServers(latest, *fact);
+    }
+    return latest;
+}
+
 void MilestoneLine::Update(std::span<const Fact> past, std::optional<HiddenCommands> hidden,
                            Micros real_time) {
     real_time_left_ -= std::min(real_time_left_, real_time);
@@ -163,8 +175,9 @@ void MilestoneLine::Update(std::span<const Fact> past, std::optional<HiddenComma
             break;
         }
     }
-    text_ = sentence_of(overwrite.value_or(*latest));
-    entries_ = EntriesNamedBy(overwrite.value_or(*latest));
+    const Fact told = overwrite.value_or(LatestWithSimultaneous({past.begin(), latest.base()}));
+    text_ = sentence_of(told);
+    entries_ = EntriesNamedBy(told);
     if (overwrite && step_down != nullptr) text_ = JoinSentences(sentence_of(*step_down), text_);
 }
 

@@ -31,6 +31,7 @@ Micros SecondIn(int frames, Speed speed, double pace) {
 Fact Crash(EventId event, std::uint32_t server) {
     return {.body = facts::Crashed{{.change = LifecycleChange::kCrashed}},
             .event = event,
+            .at = static_cast<Micros>(event),
             .servers = {NodeId{server}}};
 }
 
