@@ -9,6 +9,7 @@ raftarium_library(raft_sim
     commands/manual_commands.cpp
     commands/message_commands.cpp
     commands/protocol_commands.cpp
+    commands/random_faults.cpp
     commands/setup_commands.cpp
     commands/time_commands.cpp
     commands/trace_commands.cpp
@@ -54,6 +55,7 @@ raftarium_library(raft_sim
     monitors/conditions.cpp
     monitors/decision_checks.cpp
     monitors/diagnosis.cpp
+    monitors/durability.cpp
     monitors/linearizability.cpp
     monitors/linearization_search.cpp
     monitors/stalls.cpp

@@ -10,6 +10,7 @@
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
+#include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 
 namespace app::session {
@@ -196,7 +197,7 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
                                 const raft::sim::MakeCluster& start) {
     namespace sim = raft::sim;
     std::vector<sim::Command> commands =
-        sim::CommandsToReach(cluster.options(), start.initial_membership);
+        sim::CommandsToReach(sim::ChosenOptions(cluster.simulation()), start.initial_membership);
     commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
     return SandboxScript(commands);
 }

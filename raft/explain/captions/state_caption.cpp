@@ -310,4 +310,36 @@ LocalizedText DescribeWaitForLeader(const Request& request) {
         {{"client", PrintClient(request.client)}});
 }
 
+LocalizedText DescribeWriteCount(const Cluster& cluster) {
+    const sim::DurabilityMonitor& monitor = cluster.simulation().durability_monitor;
+    const LocalizedText lost = FormatText(monitor.may_have_lost_more() ? _("at least {n} lost")
+                                          : monitor.lost_count() > 0   ? _("{n} lost")
+                                                                       : _("none lost"),
+                                          {{"n", GroupDigits(monitor.lost_count())}});
+    return FormatText(monitor.acknowledged_count() == 1
+                          ? _("{n} write acknowledged, {lost}. Longest wait: {time}.")
+                          : _("{n} writes acknowledged, {lost}. Longest wait: {time}."),
+                      {{"n", GroupDigits(monitor.acknowledged_count())},
+                       {"lost", lost},
+                       {"time", DurationText(monitor.LongestWait(cluster.now()))}});
+}
+
+LocalizedText DescribeLostWrites(const Cluster& cluster) {
+    constexpr std::size_t kNamedMax = 4;
+    const sim::DurabilityMonitor& monitor = cluster.simulation().durability_monitor;
+    std::vector<LocalizedText> names;
+    for (const sim::DurabilityMonitor::Write& write : monitor.recent_writes()) {
+        if (write.is_lost)
+            names.emplace_back(PrintEntryContent(std::get<LogCommand>(*write.payload).operation));
+    }
+    if (names.empty()) return {};
+    if (names.size() > kNamedMax) {
+        return FormatText(_("Acknowledged writes are lost, from {first} to {last}."),
+                          {{"first", names.front()}, {"last", names.back()}});
+    }
+    return FormatText(names.size() == 1 ? _("The acknowledged write {writes} is lost.")
+                                        : _("The acknowledged writes {writes} are lost."),
+                      {{"writes", JoinWithAnd(names)}});
+}
+
 }  // namespace raft::explain

@@ -29,4 +29,10 @@ struct StateWording {
 // Says that there is no leader, and that the client of `request` waits for one.
 [[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);
 
+// Returns the findings of `DurabilityMonitor`: "60 writes acknowledged, none lost. Longest wait:
+// 520 ms."
+[[nodiscard]] LocalizedText DescribeWriteCount(const Cluster& cluster);
+// Names the recent acknowledged writes that are lost; empty if there is none.
+[[nodiscard]] LocalizedText DescribeLostWrites(const Cluster& cluster);
+
 }  // namespace raft::explain

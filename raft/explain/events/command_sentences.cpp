@@ -192,6 +192,12 @@ ActionDescription DescriptionOf(const Wipe& action) {
             AsMilestone::kUntilEffect};
 }
 
+ActionDescription DescriptionOf(const RandomFaults& action) {
+    return {action.is_off ? _("Random faults were stopped.")
+                          : _("Random faults began, while C1 keeps writing."),
+            AsMilestone::kPlain};
+}
+
 // ---- Clients ----
 
 ActionDescription DescriptionOf(const ClientCommand& action) {
@@ -490,9 +496,9 @@ ActionDescription DescribeOneOf(const Command& command) {
 ActionDescription DescribeAction(const Command& command) {
     return DescribeOneOf<Crash, Restart, StopServer, Pause, Resume, Cut, Heal, Partition, Isolate,
                          SetLinkLatency, SetLinkLoss, SetLinkBandwidth, SetClockRate,
-                         SetServerFsync, SetDiskFault, Wipe, ClientCommand, GetValue, Register,
-                         Retry, Load, Deliver, DeliverRequest, Drop, Duplicate, Delay, Hold,
-                         Release, HoldTimers, ReleaseTimers, TickServer, SetFixedTimeout,
+                         SetServerFsync, SetDiskFault, Wipe, RandomFaults, ClientCommand, GetValue,
+                         Register, Retry, Load, Deliver, DeliverRequest, Drop, Duplicate, Delay,
+                         Hold, Release, HoldTimers, ReleaseTimers, TickServer, SetFixedTimeout,
                          PersistNow, ApplyNow, Edit, Inject, At, FireTimeout, SendHeartbeats,
                          TransferLeadershipCommand, TakeSnapshot, ChangeMembers, SetBug, SetOption>(
         command);

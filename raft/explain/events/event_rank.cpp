@@ -194,6 +194,7 @@ bool IsMainEvent(const Event& event, bool under_load) {
 }
 
 bool IsUnderLoad(const Cluster& cluster) {
+    if (cluster.runs_random_faults()) return true;
     const LoadState& load = cluster.load();
     return load.commands_per_second > 0 && (!load.ends_at || cluster.now() < *load.ends_at);
 }

@@ -325,7 +325,7 @@ class GroupTeller {
         if (command.Is<Hold, Release>()) {
             return std::ranges::none_of(context_.facts, MayFollowFromHold);
         }
-        return command.Is<Register, Retry, Load>();
+        return command.Is<Register, Retry, Load, RandomFaults>();
     }
     // A fault gets no step of its own if the picture would show only empty logs.
     [[nodiscard]] SummaryItem::Weight WeightOfFault() const {

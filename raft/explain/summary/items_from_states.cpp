@@ -644,7 +644,7 @@ class IntervalReader {
             interval_->end.IsCommitted(log, entries.last))
             return;
         const std::vector<NodeId> holders = VotersWith(end, leader, entries.last);
-        const bool has_load = end.load().commands_per_second != 0;
+        const bool has_load = end.load().commands_per_second != 0 || end.runs_random_faults();
         const EntryId key{node.current_term(), has_load ? 0 : entries.last};
         const Cluster state = First([&](const Cluster& now) {
             return now.server(leader).node().commit_index() == node.commit_index() &&

@@ -3,6 +3,7 @@
 #include "raft/sim/cluster/clients.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 #include <variant>
 
@@ -85,6 +86,13 @@ LocalizedText Request::Name() const {
     return NameOfRequest(read_mode.has_value(), operand());
 }
 
+std::uint64_t NumberPutIntoX(const Operation& operation) {
+    if (operation.kind != Operation::Kind::kPut || operation.key != "x") return 0;
+    // Leave room to count on from a huge or a negative number.
+    const long long number = std::strtoll(operation.value.c_str(), nullptr, 10);
+    return number < 0 || number > std::int64_t{1} << 62U ? 0 : static_cast<std::uint64_t>(number);
+}
+
 Client& Clients::ClientOf(ClientId id) {
     // Fast path: clients are usually C1, C2, ... without gaps.
     const std::size_t likely_index = Number(id) - std::size_t{1};
@@ -130,6 +138,7 @@ RequestId Clients::NewRequest(Simulation& sim, Request&& request) {
 
 RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operation,
                               bool in_session) {
+    highest_x_ = std::max(highest_x_, NumberPutIntoX(operation));
     raft::LogCommand command{std::move(operation), client.id, 0};
     Request request;
     request.client = client.id;
@@ -143,6 +152,17 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
     const RequestId id = NewRequest(sim, std::move(request));
     RequestOf(id)->command_id = id;
     client.last_request_id = id;
+    return id;
+}
+
+RequestId Clients::NewGeneratedCommand(Simulation& sim, Operation operation, EventId cause) {
+    pending_load_count_ += 1;
+    Client& client = ClientOf(ClientId{1});
+    const RequestId last_request_id = client.last_request_id;
+    const RequestId id = NewCommand(sim, client, std::move(operation), false);
+    client.last_request_id = last_request_id;  // `retry` refers to the user's last command.
+    RequestOf(id)->is_generated_load = true;
+    RequestOf(id)->cause = cause;
     return id;
 }
 
@@ -488,13 +508,21 @@ std::vector<RequestInTransit> Clients::held_requests() const {
 
 // ---- Replies ----
 
+// See `Clients::GenerateWrite`.
+static bool FollowsOnlyRedirect(const Simulation& sim, const Request& request,
+                                const Reply& rejection) {
+    return request.is_generated_load && request.redirect_count == 0 && rejection.leader_hint &&
+           sim.servers.Has(*rejection.leader_hint);
+}
+
 void Clients::OnReply(Simulation& sim, const Reply& reply) {
     Request* const request = RequestOf(reply.request_id);
     if (request == nullptr || !request->waiting()) return;  // Another reply came first.
     switch (reply.status) {
         case RequestStatus::kRefused:
             if (request->attempt_count != reply.origin.attempt_number) return;
-            if (request->is_single_attempt) return FinishRequest(sim, *request, reply);
+            if (request->is_single_attempt && !FollowsOnlyRedirect(sim, *request, reply))
+                return FinishRequest(sim, *request, reply);
             request->was_rejected = true;
             return OnRejected(sim, *request, reply);
         case RequestStatus::kLost:
@@ -525,6 +553,12 @@ void Clients::OnRejected(Simulation& sim, Request& request, const Reply& reply) 
     request.cause = EmitRequestEvent(sim, reply.server, request, RequestStep::kRedirected,
                                      reply.cause, reply.leader_hint);
     SendRequest(sim, request.id, *reply.leader_hint, RequestStep::kAsked);
+}
+
+void Clients::FinishWithoutReply(Simulation& sim, Request& request) {
+    Reply no_reply{request.id, {}, request.last_contacted_server, RequestStatus::kFailed};
+    no_reply.cause = request.cause;
+    FinishRequest(sim, request, no_reply);
 }
 
 void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& reply) {
@@ -561,6 +595,9 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
         return ForgetOldRequests();
     }
     if (succeeded) client.leader_hint = reply.server;
+    if (succeeded && std::holds_alternative<LogCommand>(*request.payload))
+        sim.durability_monitor.OnAcknowledged(sim.servers, {reply.entry_id, request.payload},
+                                              sim.now);
     UpdateSession(sim, client, request);
     // The request need not be first: `retry` queues a copy ahead of one that is still pending.
     std::erase(client.queued_requests, request.id);
@@ -593,7 +630,8 @@ void Clients::ResumeLoad(Simulation& sim) {
     if (std::exchange(load_probe_id_, 0) == 0) return;
     // Wait another timeout before retrying: many requests are in the log and about to be answered.
     for (const Request& request : requests_) {
-        if (request.is_generated_load && request.waiting()) StartRetryTimer(sim, request);
+        if (request.is_generated_load && request.waiting() && !request.is_single_attempt)
+            StartRetryTimer(sim, request);
     }
 }
 
@@ -611,20 +649,48 @@ void Clients::OnLoad(Simulation& sim) {
         operation.key = std::string(1, static_cast<char>(kFirstLoadKey + key_index));
         operation.value = std::to_string(load_.sent_count);
         load_.sent_count += 1;
-        pending_load_count_ += 1;
-        Client& client = ClientOf(ClientId{1});
-        const RequestId last_request_id = client.last_request_id;
-        const RequestId id = NewCommand(sim, client, std::move(operation), false);
-        client.last_request_id = last_request_id;  // `retry` refers to the user's last command.
-        RequestOf(id)->is_generated_load = true;
-        RequestOf(id)->cause = load_.cause;
-        SendRequest(sim, id, client.presumed_leader(), RequestStep::kAsked);
+        const RequestId id = NewGeneratedCommand(sim, std::move(operation), load_.cause);
+        SendRequest(sim, id, ClientOf(ClientId{1}).presumed_leader(), RequestStep::kAsked);
     }
     load_.tick_count += 1;
     const auto next_tick_offset = static_cast<Micros>(
         load_.tick_count * static_cast<std::uint64_t>(kSecond) / load_.commands_per_second);
     sim.event_queue.Add(load_.started_at + next_tick_offset, QueueItem::Kind::kLoad, 0,
                         load_.generation);
+}
+
+// ---- The client of random faults ----
+
+RequestId Clients::GenerateWrite(Simulation& sim, Operation operation, RequestId previous_id,
+                                 EventId cause) {
+    Client& client = ClientOf(ClientId{1});
+    const Request* const previous = RequestOf(previous_id);
+    if (previous_id == 0) {
+        client.leader_hint.reset();
+        ChooseServerForUser(sim, client);
+    } else if (previous != nullptr && previous->status != RequestStatus::kDone) {
+        // Always move on, because a server in a minority would redirect to its leader forever.
+        client.fallback_server = NextRoundRobin(sim, client.fallback_server);
+        AvoidServer(sim, client, previous->last_contacted_server);
+        if (previous->status == RequestStatus::kRefused)
+            operation = std::get<LogCommand>(*previous->payload).operation;
+    }
+    const RequestId id = NewGeneratedCommand(sim, std::move(operation), cause);
+    SendOnce(sim, id, client.presumed_leader());
+    return id;
+}
+
+void Clients::GiveUpGeneratedWrites(Simulation& sim, Micros created_by) {
+    const auto is_overdue = [&](const Request& request) {
+        return request.waiting() && request.is_generated_load && request.is_single_attempt &&
+               request.created_at <= created_by;
+    };
+    // Finishing a request may discard others, so each search starts over.
+    while (pending_load_count_ > 0) {
+        const auto overdue = std::ranges::find_if(requests_, is_overdue);
+        if (overdue == requests_.end()) return;
+        FinishWithoutReply(sim, *overdue);
+    }
 }
 
 // ---- Commands ----
@@ -676,11 +742,8 @@ Status Clients::ResendLastCommand(Simulation& sim, ClientId client_id, std::opti
     Client& client = ClientOf(client_id);
     // The user has given up on the reply to the only attempt, which would otherwise wait forever.
     if (Request* const lost = RequestOf(client.last_request_id);
-        lost != nullptr && lost->waiting() && lost->is_single_attempt && lost->lost_on) {
-        Reply no_reply{lost->id, {}, lost->last_contacted_server, RequestStatus::kFailed};
-        no_reply.cause = lost->cause;
-        FinishRequest(sim, *lost, no_reply);
-    }
+        lost != nullptr && lost->waiting() && lost->is_single_attempt && lost->lost_on)
+        FinishWithoutReply(sim, *lost);
     to = OnlyServer(sim, client, to);
     const Request* const last_request = RequestOf(client.last_request_id);
     if (last_request == nullptr) {

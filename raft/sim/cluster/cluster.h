@@ -134,6 +134,7 @@ class Cluster {
     // The membership changes that wait until the leader can start them, oldest first.
     [[nodiscard]] std::span<const ScheduledCommand> waiting_changes() const;
     [[nodiscard]] const LoadState& load() const { return sim_.clients.load(); }
+    [[nodiscard]] bool runs_random_faults() const { return sim_.fault_generator.is_on; }
     [[nodiscard]] const std::vector<Violation>& violations() const {
         return sim_.safety_monitor.violations();
     }

@@ -183,10 +183,12 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
             return !WaitsForChange(sim) &&
                    sim.servers[NodeId{next.target}].cause_events.heartbeat > round_start_.event;
         case QueueItem::Kind::kCommand:
+        case QueueItem::Kind::kRandomFault:
             return true;
         case QueueItem::Kind::kSend:
         case QueueItem::Kind::kRetry:
         case QueueItem::Kind::kLoad:
+        case QueueItem::Kind::kRandomWrite:
             break;
     }
     return false;

@@ -590,10 +590,12 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         sim.role_change_count += 1;
         server.timer_moved_ = true;
-        if (role->to == Role::kLeader) server.cause_events.became_leader = id;
-        if (role->to == Role::kLeader) sim.clients.OnLeaderElected(sim, server.id(), id);
-        if (role->to == Role::kLeader && leader() == server.id())
-            LoseWaitingChange(sim, server.node(), id);
+        if (role->to == Role::kLeader) {
+            server.cause_events.became_leader = id;
+            sim.durability_monitor.OnElected(*this, server.id());
+            sim.clients.OnLeaderElected(sim, server.id(), id);
+            if (leader() == server.id()) LoseWaitingChange(sim, server.node(), id);
+        }
         if (role->from == Role::kLeader && sim.options.fail_requests_on_step_down) {
             sim.clients.FailPending(sim, server, id);
         }

@@ -149,6 +149,9 @@ void Simulation::TakeNext(Stepping stepping) {
             return clients.OnLoad(*this);
         case QueueItem::Kind::kCommand:
             return DoScheduled(number);
+        case QueueItem::Kind::kRandomWrite:
+        case QueueItem::Kind::kRandomFault:
+            return fault_generator.on_due(*this, kind);
     }
 }
 
@@ -175,6 +178,9 @@ bool Simulation::IsStale(const QueueItem& item) const {
         case QueueItem::Kind::kCommand:
             return std::none_of(scheduled_commands.begin(), scheduled_commands.end(),
                                 [&](const ScheduledCommand& s) { return s.id == item.argument; });
+        case QueueItem::Kind::kRandomWrite:
+        case QueueItem::Kind::kRandomFault:
+            return !fault_generator.is_on || fault_generator.generation != item.argument;
         default:
             return false;
     }

@@ -21,10 +21,12 @@
 
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/clients.h"
+#include "raft/sim/cluster/fault_generator.h"
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/servers.h"
 #include "raft/sim/monitors/conditions.h"
+#include "raft/sim/monitors/durability.h"
 #include "raft/sim/monitors/stalls.h"
 #include "raft/sim/types/cluster_event.h"
 #include "raft/sim/types/command.h"
@@ -154,7 +156,9 @@ struct Simulation {
     Servers servers{};
     Network network{};
     Clients clients{};
+    FaultGenerator fault_generator{};
     SafetyMonitor safety_monitor{};
+    DurabilityMonitor durability_monitor{};
     // One per server if decisions are checked (decision_checks.h), and otherwise empty.
     std::vector<DecisionRecord> decision_records;
     StallDetector stall_detector{};

@@ -3,7 +3,6 @@
 #include "raft/sim/commands/client_commands.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string_view>
 #include <vector>
 
@@ -287,29 +286,25 @@ static std::optional<ClientId> IdleClient(const Cluster& cluster) {
     return number == 1 ? std::nullopt : std::optional(ClientId{number});
 }
 
-ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to) {
-    std::uint64_t number = 1;
-    const auto exceed = [&](const LogCommand* command) {
-        if (command == nullptr) return;
-        const Operation& write = command->operation;
-        if (write.kind != Operation::Kind::kPut || write.key != "x") return;
-        number =
-            std::max<std::uint64_t>(number, std::strtoull(write.value.c_str(), nullptr, 10) + 1);
-    };
-    for (const Request& request : cluster.requests())
-        exceed(std::get_if<LogCommand>(request.payload.get()));
+Operation NextWriteOfX(const Simulation& sim) {
+    std::uint64_t highest = sim.clients.highest_x();
     // Entries set by `given` have no request, so scan the logs too. They are at the start, and
     // views call this every frame, so scan only a prefix.
     constexpr Index kEntriesMax = 64;
-    for (const Server& server : cluster.servers()) {
+    for (const Server& server : sim.servers) {
         const Log& log = server.node().log();
         const Index last = std::min(log.last_index(), log.base().index + kEntriesMax);
-        for (Index index = log.first_index(); index <= last; ++index)
-            exceed(log.At(index).command());
+        for (Index index = log.first_index(); index <= last; ++index) {
+            if (const LogCommand* const command = log.At(index).command())
+                highest = std::max(highest, NumberPutIntoX(command->operation));
+        }
     }
-    return {.operation = {.key = "x", .value = std::to_string(number)},
-            .to = to,
-            .client = IdleClient(cluster)};
+    return {.key = "x", .value = std::to_string(highest + 1)};
+}
+
+ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to) {
+    return {
+        .operation = NextWriteOfX(cluster.simulation()), .to = to, .client = IdleClient(cluster)};
 }
 
 GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from) {

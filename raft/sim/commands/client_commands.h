@@ -80,8 +80,10 @@ struct Load {
 
 class Cluster;
 
+// Returns a put of x whose value exceeds those of earlier requests, and of the first entries of
+// each log.
+[[nodiscard]] Operation NextWriteOfX(const Simulation& sim);
 // Return the write and the read of x that the UI's buttons send, from an idle client if possible.
-// The value written exceeds those of earlier requests, and of the first entries of each log.
 [[nodiscard]] ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to);
 [[nodiscard]] GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from);
 

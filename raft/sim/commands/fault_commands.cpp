@@ -26,6 +26,9 @@ Status ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
 }
 
 void CutDirection(Simulation& sim, NodeId from, NodeId to) {
+    // Random faults must not heal a link that this command needs to be cut.
+    if (auto& fault = sim.fault_generator.fault)
+        std::erase(fault->cut_links, Network::Direction{from, to});
     if (from == to || !sim.network.Cut(from, to)) return;
     sim.stall_detector.WatchFault(sim, sim.servers[from]);
     sim.stall_detector.WatchFault(sim, sim.servers[to]);
@@ -567,10 +570,10 @@ Status Wipe::Do(Simulation& sim) const {
 // ---- Command table entries ----
 
 std::vector<CommandSpec> FaultCommandSpecs() {
-    return {kCrashCommand,   kStopCommand,    kRestartCommand, kPauseCommand,
-            kResumeCommand,  kCutCommand,     kHealCommand,    kPartitionCommand,
-            kIsolateCommand, kLatencyCommand, kLossCommand,    kBandwidthCommand,
-            kClockCommand,   kFsyncCommand,   kDiskCommand,    kWipeCommand};
+    return {kCrashCommand, kStopCommand,      kRestartCommand,   kPauseCommand,   kResumeCommand,
+            kCutCommand,   kHealCommand,      kPartitionCommand, kIsolateCommand, kLatencyCommand,
+            kLossCommand,  kBandwidthCommand, kClockCommand,     kFsyncCommand,   kDiskCommand,
+            kWipeCommand,  RandomFaultsSpec()};
 }
 
 }  // namespace raft::sim

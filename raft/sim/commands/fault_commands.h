@@ -181,4 +181,17 @@ struct Wipe {
     bool operator==(const Wipe&) const = default;
 };
 
+// `random-faults [off]`: starts or stops `FaultGenerator`. Fails if that would change nothing.
+struct RandomFaults {
+    bool is_off = false;
+
+    static constexpr CommandKind kKind = CommandKind::kAction;
+    static constexpr bool kNotAFault = true;  // Its faults are commands of their own.
+    Status Do(Simulation& sim) const;
+    bool operator==(const RandomFaults&) const = default;
+};
+
+// Returns the cluster's options, without the snapshots that random faults turn on while they run.
+[[nodiscard]] ClusterOptions ChosenOptions(const Simulation& sim);
+
 }  // namespace raft::sim

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
+#include "raft/sim/commands/fault_commands.h"
 
 namespace raft::sim {
 
@@ -162,6 +163,13 @@ EventId OriginOf(const Event& event, SendEventMap& send_events) {
     }
 }
 
+bool AcknowledgesWrite(const Event& event) {
+    const auto* const request = std::get_if<RequestEvent>(&event.body);
+    return request != nullptr && request->step == RequestStep::kAnswered &&
+           request->status == RequestStatus::kDone && !request->read_mode &&
+           !request->operand.empty();
+}
+
 void Count(EventIndex::Page& page, SummaryKind kind) {
     page.event_count += 1;
     if (kind == SummaryKind::kDelivered) page.delivered_count += 1;
@@ -232,6 +240,12 @@ void EventIndex::Add(const Event& event) {
     Count(page, page.summaries.back().kind);
     last_event_ = event.id;
     summary_count_ += 1;
+    if (AcknowledgesWrite(event) &&
+        (acknowledgments_.empty() || event.at >= acknowledgments_.back().at + kMillisecond))
+        acknowledgments_.push_back({event.at, event.id});
+    const auto* const action = std::get_if<CommandEvent>(&event.body);
+    if (action != nullptr && action->command.Is<RandomFaults>() && random_faults_event_ == 0)
+        random_faults_event_ = event.id;
 }
 
 void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last_event, Micros now) {
@@ -274,6 +288,9 @@ void EventIndex::Truncate(EventId last_event, SendEventMap in_flight) {
     }
     std::erase_if(partition_bands_,
                   [&](const PartitionBand& band) { return band.previous_event > last_event; });
+    while (!acknowledgments_.empty() && acknowledgments_.back().event > last_event)
+        acknowledgments_.pop_back();
+    if (random_faults_event_ > last_event) random_faults_event_ = 0;
     // Remove the servers that were added after `last_event`.
     while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
 }
@@ -318,7 +335,8 @@ std::size_t EventIndex::fixed_bytes() const {
     std::size_t bytes =
         pages_.size() * sizeof(Page) + send_events_by_message_.size() * kBytesOfMapNode;
     for (const std::vector<StateBand>& bands : bands_) bytes += bands.size() * sizeof(StateBand);
-    return bytes + partition_bands_.size() * sizeof(PartitionBand);
+    return bytes + partition_bands_.size() * sizeof(PartitionBand) +
+           acknowledgments_.size() * sizeof(Acknowledgment);
 }
 
 void EventIndex::DropSummaries(std::size_t page) {

@@ -98,6 +98,12 @@ struct PartitionBand {
     bool is_partitioned = false;
 };
 
+// A client has learned that its write succeeded.
+struct Acknowledgment {
+    Micros at = 0;
+    EventId event = 0;
+};
+
 // Maps each message in flight to the event that put it on its link.
 using SendEventMap = std::map<MessageId, EventId>;
 [[nodiscard]] SendEventMap SendEventsOf(const Network& network);
@@ -143,6 +149,12 @@ class EventIndex {
     [[nodiscard]] const std::vector<PartitionBand>& partition_bands() const {
         return partition_bands_;
     }
+    // In time order, and without those that follow another within a millisecond.
+    [[nodiscard]] const std::vector<Acknowledgment>& acknowledgments() const {
+        return acknowledgments_;
+    }
+    // The first command that turns random faults on or off; 0 if there is none.
+    [[nodiscard]] EventId random_faults_event() const { return random_faults_event_; }
     // The index of the page that holds event `id`. REQUIRES: first_event() <= id <= last_event().
     [[nodiscard]] std::size_t PageOf(EventId id) const;
     // Returns nullopt if the event is not in this index or its page has dropped its summaries.
@@ -170,6 +182,8 @@ class EventIndex {
     std::vector<Page> pages_{};
     std::vector<std::vector<StateBand>> bands_{};
     std::vector<PartitionBand> partition_bands_{};
+    std::vector<Acknowledgment> acknowledgments_{};
+    EventId random_faults_event_ = 0;
     SendEventMap send_events_by_message_{};
 };
 

@@ -83,6 +83,7 @@ struct CommandSpec {
 [[nodiscard]] std::vector<CommandSpec> TimeCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> HistoryCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> FaultCommandSpecs();
+[[nodiscard]] CommandSpec RandomFaultsSpec();  // The last of these.
 [[nodiscard]] std::vector<CommandSpec> ManualCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> MessageCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> ClientCommandSpecs();

@@ -1,7 +1,7 @@
 // The simulation's only source of randomness: deterministic generators stored in the cluster.
 //
-// The network, the clients, the disks and each server use separate streams, so that a draw by one
-// never changes the numbers that another gets.
+// The network, the clients, the disks, random faults and each server use separate streams, so that
+// a draw by one never changes the numbers that another gets.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 namespace raft::sim {
 
 // Identifies a random stream. Server n uses `kServers` + n.
-enum class RngStream : std::uint64_t { kNetwork = 1, kClients = 2, kDisks = 3, kServers = 1000 };
+enum class RngStream : std::uint64_t { kNetwork = 1, kClients, kDisks, kFaults, kServers = 1000 };
 
 // Derives a stream's initial state from the seed. The streams of one seed appear independent.
 constexpr std::uint64_t SeedOf(std::uint64_t seed, RngStream stream, std::uint64_t number = 0) {

@@ -76,6 +76,10 @@ struct QueueItem {
         kRetry,    // `argument` is a request, `target` the attempt that timed out.
         kLoad,     // A tick of the load generator; `argument` is its generation.
         kCommand,  // A command scheduled with `at`; `argument` identifies it.
+        // The next write, and the next fault or repair, of `FaultGenerator`. `argument` is its
+        // generation.
+        kRandomWrite,
+        kRandomFault,
     };
 
     Micros at = 0;

@@ -16,7 +16,7 @@ bool HasScheduledAction(const sim::Cluster& cluster) {
 }
 
 bool HasRunningLoad(const sim::Cluster& cluster) {
-    return cluster.load().commands_per_second != 0;
+    return cluster.load().commands_per_second != 0 || cluster.runs_random_faults();
 }
 
 // A request that is retried may reach any server anyway.

@@ -30,7 +30,7 @@ namespace {
 
 Command AnyFault(ValueGenerator& draw) {
     const auto [from, to] = draw.Two();
-    switch (draw.In(0, 14)) {
+    switch (draw.In(0, 15)) {
         case 0:
             return Crash{draw.Server(), draw.MaybeValue(draw.OneOf(Stage::kAdvance))};
         case 1:
@@ -65,6 +65,8 @@ Command AnyFault(ValueGenerator& draw) {
         case 13:
             return draw.Maybe() ? SetDiskFault{draw.Server(), draw.OneOf(DiskFault::kNoSnapshot)}
                                 : SetDiskFault{draw.Server(), DiskFault::kDamaged, Index{3}};
+        case 14:
+            return RandomFaults{draw.Maybe()};
         default:
             return SetServerFsync{draw.Server(), draw.Between()};
     }

@@ -1,0 +1,78 @@
+// Compares acknowledged writes with the log of the latest leader.
+
+#include "raft/sim/monitors/durability.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "raft/sim/cluster/servers.h"
+
+namespace raft::sim {
+
+static std::uint64_t CountLost(std::span<const DurabilityMonitor::Write> writes) {
+    return static_cast<std::uint64_t>(
+        std::ranges::count(writes, true, &DurabilityMonitor::Write::is_lost));
+}
+
+// REQUIRES: the entry of `write` would come after the snapshot of `log`.
+static bool HasWrite(const Log& log, const DurabilityMonitor::Write& write) {
+    if (!log.Matches(write.entry_id)) return false;
+    // Two leaders of one term can give different commands the same index and term.
+    const LogCommand* const command = log.At(write.entry_id.index).command();
+    return command != nullptr &&
+           command->operation == std::get<LogCommand>(*write.payload).operation;
+}
+
+void DurabilityMonitor::OnAcknowledged(const Servers& servers, Write write, Micros now) {
+    if (recent_writes_.size() == kRecentWritesMax) {
+        const auto middle = recent_writes_.begin() + kRecentWritesMax / 2;
+        forgotten_lost_count_ += CountLost({recent_writes_.begin(), middle});
+        recent_writes_.erase(recent_writes_.begin(), middle);
+    }
+    acknowledged_count_ += 1;
+    recent_writes_.push_back(std::move(write));
+    Compare(servers, recent_writes_.size() - 1);
+    EndWait(now);
+}
+
+void DurabilityMonitor::OnElected(const Servers& servers, NodeId leader) {
+    // Delayed votes can elect a leader of an earlier term, which need not have the later entries.
+    const Term term = servers[leader].node().current_term();
+    if (term < latest_term_) return;
+    latest_leader_ = leader;
+    latest_term_ = term;
+    Compare(servers, 0);
+    if (acknowledged_count_ > recent_writes_.size() && recent_writes_.front().is_lost)
+        may_have_lost_more_ = true;
+}
+
+void DurabilityMonitor::Compare(const Servers& servers, std::size_t first) {
+    if (!servers.Has(latest_leader_)) return;
+    const Node& leader = servers[latest_leader_].node();
+    if (leader.role() != Role::kLeader || leader.current_term() != latest_term_) return;
+    for (Write& write : std::span(recent_writes_).subspan(first)) {
+        // A snapshot does not tell which entries it has replaced, so the earlier finding stays.
+        if (write.entry_id.index > leader.log().base().index)
+            write.is_lost = !HasWrite(leader.log(), write);
+    }
+}
+
+void DurabilityMonitor::BeginWait(Micros now) {
+    if (!waiting_since_) waiting_since_ = now;
+}
+
+void DurabilityMonitor::EndWait(Micros now) {
+    longest_wait_ = LongestWait(now);
+    waiting_since_.reset();
+}
+
+std::uint64_t DurabilityMonitor::lost_count() const {
+    return forgotten_lost_count_ + CountLost(recent_writes_);
+}
+
+Micros DurabilityMonitor::LongestWait(Micros now) const {
+    return std::max(longest_wait_, now - waiting_since_.value_or(now));
+}
+
+}  // namespace raft::sim

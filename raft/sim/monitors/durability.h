@@ -1,0 +1,61 @@
+// Counts the writes that clients were told had succeeded, and finds those that were lost.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "raft/protocol/entry.h"
+#include "raft/sim/types/time.h"
+
+namespace raft::sim {
+
+class Servers;
+
+// An acknowledged write is *lost* while the latest elected leader does not have its entry. Leader
+// Completeness implies that this never happens. The monitor is a value of bounded size.
+class DurabilityMonitor {
+  public:
+    // Beyond this many writes, the older half is no longer compared with new leaders.
+    static constexpr std::size_t kRecentWritesMax = 128;
+
+    struct Write {
+        EntryId entry_id{};                        // The index is 0 if the reply names no entry.
+        std::shared_ptr<const Payload> payload{};  // Holds a `LogCommand`.
+        bool is_lost = false;
+    };
+
+    void OnAcknowledged(const Servers& servers, Write write, Micros now);
+    void OnElected(const Servers& servers, NodeId leader);
+    // A wait begins with a write of random faults, and ends with the next acknowledgment of any
+    // write. Both calls do nothing if a wait has already begun or ended.
+    void BeginWait(Micros now);
+    void EndWait(Micros now);
+
+    [[nodiscard]] std::uint64_t acknowledged_count() const { return acknowledged_count_; }
+    [[nodiscard]] std::uint64_t lost_count() const;
+    // Whether `lost_count` may be too low, because a loss has reached back to forgotten writes.
+    [[nodiscard]] bool may_have_lost_more() const { return may_have_lost_more_; }
+    // In the order of their acknowledgments.
+    [[nodiscard]] const std::vector<Write>& recent_writes() const { return recent_writes_; }
+    // Includes the wait that is in progress at `now`.
+    [[nodiscard]] Micros LongestWait(Micros now) const;
+
+  private:
+    // Compares the recent writes from position `first` on with the log of the latest elected
+    // leader. Does nothing if that server no longer leads.
+    void Compare(const Servers& servers, std::size_t first);
+
+    std::vector<Write> recent_writes_{};
+    std::uint64_t acknowledged_count_ = 0;
+    std::uint64_t forgotten_lost_count_ = 0;
+    bool may_have_lost_more_ = false;
+    NodeId latest_leader_{};
+    Term latest_term_ = 0;  // In which `latest_leader_` was elected.
+    std::optional<Micros> waiting_since_{};
+    Micros longest_wait_ = 0;  // Of those that have ended.
+};
+
+}  // namespace raft::sim
