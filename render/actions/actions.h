@@ -54,6 +54,7 @@ enum class Action : std::uint8_t {
     kRestartServer,
     kPartition,
     kHeal,
+    kRandomFaults,
     kSnapshot,
     kMembers,
     kOptions,

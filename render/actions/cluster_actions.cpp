@@ -256,6 +256,16 @@ std::vector<ActionSpec> ActionBarRows() {
                  return id ? WhyNoSnapshot(view.cluster.server(*id)) : kAllCrashed;
              },
          .id = Action::kSnapshot},
+        {.title = _("Start or stop random faults"),
+         .description = _("Servers crash and links are cut at random, while a client keeps "
+                          "writing. A second press repairs the fault and stops."),
+         .handler =
+             [](const View& view) {
+                 view.Do(sim::RandomFaults{.is_off = view.cluster.runs_random_faults()});
+                 if (!view.cluster.runs_random_faults()) view.PostIntent(Play{});
+             },
+         .id = Action::kRandomFaults,
+         .scope = ActionScope::kSandbox},
     };
 }
 

@@ -656,6 +656,9 @@ constexpr Extension kExtensions[] = {
      _("A server checks that it could win before raising its term."), "lesson-23-pre-vote"},
     {"checkquorum on", _("CheckQuorum", "an extension"), _("CheckQuorum"),
      _("A leader steps down if it does not hear from a majority."), "lesson-23-pre-vote"},
+    {"snapshot-every 50", _("snapshots", "an extension"), _("Automatic snapshots"),
+     _("A server compacts its log as it grows. Random faults turn this on."),
+     "lesson-16-snapshots"},
     {"client-sessions on", _("sessions", "an extension"), _("Client sessions"),
      _("Clients register first, so a retried write is applied only once."),
      "lesson-15-client-sessions"},
@@ -759,8 +762,8 @@ ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
     if (!options.node.bugs.empty()) add(_("bug", "an extension"));
     // These have no switch here, so they go by the names that scripts use.
     for (const sim::OptionSpec& spec : sim::kOptions) {
-        const bool is_protocol = spec.id >= kLeaderDisk || spec.id == kLease ||
-                                 spec.id == kMaxEntries || spec.id == kSnapshotEvery;
+        const bool is_protocol =
+            spec.id >= kLeaderDisk || spec.id == kLease || spec.id == kMaxEntries;
         if (is_protocol && differs(spec.id))
             add(raft::LocalizedText(std::string(spec.name) + " " +
                                     PrintOptionValue(ValueOf(options, spec.id))));

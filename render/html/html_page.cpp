@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/explain/captions/state_caption.h"
 #include "raft/explain/facts/fact_log.h"
 #include "render/actions/actions.h"
 #include "render/course/page_content.h"
@@ -153,6 +154,8 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
         if (AnnouncesCaption(view) && !view.app_state.is_animating_step) AnnounceIfNew(view, text);
     }
     html.Add("p", ElapsedText(view));
+    if (HasTimelineLanes(view))
+        html.Add("p", view.translator.Say(raft::explain::DescribeWriteCount(view.cluster)));
 }
 
 // ---- The text view ----

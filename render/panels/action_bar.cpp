@@ -32,7 +32,7 @@ struct ActionButton {
 };
 
 // Each button has a fixed place, so that no action moves another one under the pointer.
-constexpr std::array<ActionButton, 8> kActionButtons{{
+constexpr std::array<ActionButton, 9> kActionButtons{{
     {Action::kPropose, "###propose", _("Write", "action bar"),
      _("Write to {server}", "action bar")},
     {Action::kRead, "###read", _("Read", "action bar"), _("Read from {server}", "action bar")},
@@ -44,6 +44,7 @@ constexpr std::array<ActionButton, 8> kActionButtons{{
     {Action::kMembers, "###members", _("Members…", "action bar")},
     {Action::kPartition, "###partition", _("Partition…", "action bar")},
     {Action::kHeal, "###heal", _("Heal", "action bar")},
+    {Action::kRandomFaults, "###random-faults", _("Random faults")},
 }};
 
 std::size_t ActionBarRowCount(const Theme& theme, float width) {
@@ -61,6 +62,12 @@ std::string ActionLabel(const View& view, const ActionButton& button) {
         return view.Say(button.label);
     return view.translator.Say(button.label_with_server,
                                {{"server", view.translator.Server(*target)}});
+}
+
+// Returns nullopt for a button that is no switch.
+std::optional<bool> IsSwitchedOn(const View& view, const ActionButton& button) {
+    if (button.action != Action::kRandomFaults) return std::nullopt;
+    return view.cluster.runs_random_faults();
 }
 
 // Returns the width that `button` would like, whichever server it names.
@@ -87,6 +94,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const MsgId disabled_reason = DisabledReason(view, spec);
     const bool enabled = disabled_reason.empty();
     const bool primary = enabled && button.action == Action::kPropose;
+    const bool is_on = IsSwitchedOn(view, button).value_or(false);
     // A disabled button still takes clicks, so that a tap shows the reason.
     const bool clicked = InvisibleButtonAt(button.id, box);
     const bool hovered = ImGui::IsItemHovered();
@@ -102,12 +110,14 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     if (enabled) {
         canvas.FillRect(box, theme.corner_radius,
                         primary   ? theme.accent
+                        : is_on   ? theme.accent_soft
                         : hovered ? theme.hover_fill
                                   : theme.button_fill);
     }
     canvas.StrokeRect(box, theme.corner_radius,
-                      {primary ? theme.accent : theme.border, theme.thin_stroke});
+                      {primary || is_on ? theme.accent : theme.border, theme.thin_stroke});
     const Color color = primary   ? theme.text_on_accent
+                        : is_on   ? theme.accent
                         : enabled ? theme.text
                                   : theme.text_muted.WithAlpha(0.7F);
     DrawFitted(canvas, box.center(), ActionLabel(view, button),
@@ -229,7 +239,9 @@ void DrawActionBar(const View& view, const Rect& rect) {
     const float height = ActionButtonHeight(theme) * theme.scale;
     Vec2 at = rect.min + Vec2{gap, gap};
     for (std::size_t row = 0; row < row_count; ++row) {
-        const auto buttons = std::span(kActionButtons).subspan(row * column_count, column_count);
+        const auto buttons = std::span(kActionButtons)
+                                 .subspan(row * column_count,
+                                          row + 1 < row_count ? column_count : std::dynamic_extent);
         float preferred_width = 0;
         for (const ActionButton& button : buttons) preferred_width += PreferredWidth(view, button);
         for (const ActionButton& button : buttons) {
@@ -251,9 +263,11 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
     const auto write = [&](const ActionButton& button) {
         if (button.action == Action::kPartition || button.action == Action::kMembers) return;
         const MsgId reason = DisabledReason(view, SpecOf(button.action));
-        if (html.Button(
-                button.id, ActionLabel(view, button),
-                {{"aria-disabled", reason.empty() ? "" : "true"}, {"title", view.Say(reason)}}))
+        const std::optional<bool> is_on = IsSwitchedOn(view, button);
+        if (html.Button(button.id, ActionLabel(view, button),
+                        {{"aria-disabled", reason.empty() ? "" : "true"},
+                         {"aria-pressed", is_on ? AriaState(*is_on) : ""},
+                         {"title", view.Say(reason)}}))
             Perform(view, button.action);
     };
     for (const ActionButton& button : kActionButtons) write(button);

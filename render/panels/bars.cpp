@@ -107,6 +107,14 @@ StatusPill NoViolationPill(const View& view) {
         first_unchecked += 1;
     const bool partly_checked =
         first_unchecked < property_count || !view.app_state.script_error.empty();
+    if (!partly_checked && !view.cluster.options().node.bugs.empty() && HasTimelineLanes(view)) {
+        return {.id = "###badge",
+                .text = view.Say(_("No violation seen")),
+                .tooltip = view.Say(_("That does not show that the changed rule is safe: these "
+                                      "faults may never expose it.")),
+                .tone = Tone::kPlain,
+                .property = raft::Property::kElectionSafety};
+    }
     return {.id = "###badge",
             .text = view.Say(partly_checked   ? _("No violation seen")
                              : elections_only ? _("Election Safety holds")
@@ -762,9 +770,10 @@ class PlaybackRow {
     // Draws the links at the right end, and the timeline in the space that remains. The main menu
     // has these actions too.
     void DrawHistory() {
+        const float timeline_width_min = (HasTimelineLanes(view_) ? 380.0F : 120.0F) * theme_.scale;
         const auto link = [&](const char* id, Action action) {
             const float width = LinkWidth(action);
-            if (free_area_.width() - width < kTimelineWidthMin * theme_.scale) return;
+            if (free_area_.width() - width < timeline_width_min) return;
             free_area_.max.x -= width;
             Link(id, action, Slot(free_area_.max.x, width));
         };
@@ -775,8 +784,6 @@ class PlaybackRow {
     }
 
   private:
-    static constexpr float kTimelineWidthMin = 120;
-
     [[nodiscard]] Rect Slot(float left, float width) const {
         const float half =
             std::min(20 * theme_.scale, free_area_.height() / 2 - theme_.spacing.tight);
@@ -988,8 +995,8 @@ void DrawTransportBar(const View& view, const Rect& rect) {
     const Vec2 margin{theme.spacing.medium, 0};
     Rect row{rect.min + margin, rect.max - margin};
     // On a phone, the timeline has a row of its own above the buttons.
-    const bool two_rows = rect.height() > 90 * theme.scale;
-    if (two_rows) row.min.y += 44 * theme.scale;
+    const bool two_rows = rect.height() > (kTimelineLanesHeight + 2) * theme.scale;
+    if (two_rows) row.min.y = row.max.y - kPhoneButtonRowHeight * theme.scale;
     PlaybackRow lower_row(view, row);
     lower_row.DrawPlayback();
     if (two_rows) {

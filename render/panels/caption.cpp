@@ -180,6 +180,11 @@ const Notice* NoticeInCaption(const View& view) {
     return notice.text.empty() || is_hidden ? nullptr : &notice;
 }
 
+// Of the bad notices, only a violation is about an event.
+bool TellsViolation(const View& view) {
+    return CaptionIsError(view) && view.app_state.notice.at.has_value();
+}
+
 // Returns the text that takes the place of the step: the script's own, or a notice.
 std::optional<std::string> OverridingText(const View& view) {
     const Narration& narration = view.app_state.narration;
@@ -413,7 +418,10 @@ std::string CaptionText(const View& view) {
 }
 
 std::string DetailText(const View& view) {
-    if (!TellsEvents(view) || CaptionIsError(view)) return {};
+    if (!TellsEvents(view)) return {};
+    if (view.cluster.runs_random_faults() && TellsViolation(view))
+        return view.translator.Say(raft::explain::DescribeLostWrites(view.cluster));
+    if (CaptionIsError(view)) return {};
     if (view.InPlay()) return view.translator.Say(view.app_state.latest_milestone->text());
     const raft::explain::StepCaption* const step = view.app_state.step;
     if (step == nullptr) return {};

@@ -40,10 +40,12 @@ void DrawSpeedControl(const View& view, const Rect& rect);
 [[nodiscard]] std::string SpeedLabel(const View& view);
 void ToggleSpeedMenu(const View& view, const Rect& control);
 // Draws the whole run into the current window: each term's leader, the partitions, the user's
-// actions and a draggable playhead.
+// actions and a draggable playhead. If the branch has random faults, it draws lanes for a part of
+// the run instead, which need `kTimelineLanesHeight`.
 void DrawTimelineStrip(const View& view, const Rect& area);
-// The same with two handles instead of the playhead. Dragging moves the nearer one. `from` stays at
-// least a millisecond before `to`, unless the run is shorter.
+[[nodiscard]] bool HasTimelineLanes(const View& view);
+// The whole run with two handles instead of the playhead. Dragging moves the nearer one. `from`
+// stays at least a millisecond before `to`, unless the run is shorter.
 void DrawTimelineRange(const View& view, const Rect& area, Micros& from, Micros& to);
 
 // ---- The action bar ----

@@ -1,17 +1,25 @@
 // The timeline in the playback bar: each term's leader, the partitions, the user's actions, the
 // first safety violation, where its branch began, and the playhead.
+//
+// A run with random faults has *lanes* instead: faults above the leaders, and acknowledged writes
+// below them. They show only a few seconds, and a thin overview leads to the rest of the run.
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstdint>
+#include <functional>
+#include <initializer_list>
 #include <limits>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/explain/captions/state_caption.h"
 #include "raft/explain/events/describe.h"
 #include "raft/explain/facts/fact_log.h"
 #include "raft/json_trace/trace_replay.h"
@@ -27,38 +35,44 @@ namespace render::views {
 
 namespace {
 
-// An interval in which `server` was a leader, or else in which the network was partitioned.
+constexpr Micros kForever = std::numeric_limits<Micros>::max();
+
+// An interval in which `server` was a leader or was down, or else in which the network was
+// partitioned.
 struct StripSpan {
     Micros from = 0;
-    Micros to = std::numeric_limits<Micros>::max();  // The maximum while it lasts.
+    Micros to = kForever;  // While it lasts.
     raft::Term term = 0;
     raft::NodeId server{};
 };
 
-// Returns the leaders in rows, each in time order. A leader is in the first row that is free when
-// it is elected, so there is a second row only if a deposed leader has not stepped down by then.
-std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history,
-                                               Lanes::Until until) {
-    const Lanes lanes(history, until);
-    std::vector<StripSpan> all_spans;
+// Returns the spans within `range` in which a server had `role`, sorted by their start.
+std::vector<StripSpan> SpansOfRole(const Lanes& lanes, raft::sim::Range range, DisplayRole role) {
+    std::vector<StripSpan> spans;
     for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
-        bool was_leader = false;
-        for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
+        bool had_role = false;
+        for (const LaneSpan& span :
+             lanes.Spans(slot, static_cast<double>(range.low), static_cast<double>(range.high))) {
             const auto from = static_cast<Micros>(span.start_time);
             // A paused leader still considers itself the leader.
-            const bool is_leader = span.role == DisplayRole::kLeader ||
-                                   (was_leader && span.role == DisplayRole::kPaused);
-            if (was_leader && is_leader && all_spans.back().term == span.term) continue;
-            if (was_leader) all_spans.back().to = from;
-            if (is_leader)
-                all_spans.push_back({.from = from, .term = span.term, .server = NodeAt(slot)});
-            was_leader = is_leader;
+            const bool has_role =
+                span.role == role || (had_role && span.role == DisplayRole::kPaused);
+            if (had_role && has_role && spans.back().term == span.term) continue;
+            if (had_role) spans.back().to = from;
+            if (has_role)
+                spans.push_back({.from = from, .term = span.term, .server = NodeAt(slot)});
+            had_role = has_role;
         }
     }
-    std::stable_sort(all_spans.begin(), all_spans.end(),
-                     [](const StripSpan& a, const StripSpan& b) { return a.from < b.from; });
+    std::ranges::stable_sort(spans, {}, &StripSpan::from);
+    return spans;
+}
+
+// Returns the leaders in rows, each in time order. A leader is in the first row that is free when
+// it is elected, so there is a second row only if a deposed leader has not stepped down by then.
+std::vector<std::vector<StripSpan>> LeaderRows(const Lanes& lanes, raft::sim::Range range) {
     std::vector<std::vector<StripSpan>> rows;
-    for (const StripSpan& span : all_spans) {
+    for (const StripSpan& span : SpansOfRole(lanes, range, DisplayRole::kLeader)) {
         const auto free_row =
             std::ranges::find_if(rows, [&](const auto& row) { return row.back().to <= span.from; });
         (free_row == rows.end() ? rows.emplace_back() : *free_row).push_back(span);
@@ -66,30 +80,69 @@ std::vector<std::vector<StripSpan>> LeaderRows(const raft::sim::History& history
     return rows;
 }
 
-std::vector<StripSpan> PartitionSpans(const raft::sim::History& history,
+std::vector<StripSpan> PartitionSpans(const raft::sim::History& history, raft::sim::Range range,
                                       raft::sim::EventId last_event) {
     std::vector<StripSpan> spans;
     bool was_partitioned = false;
     const raft::sim::IndexedPath path(history, history.branch());
     for (const auto& segment : path.segments()) {
-        for (const raft::sim::PartitionBand& band : segment.event_index->partition_bands()) {
-            if (band.previous_event > std::min(segment.last_event, last_event)) break;
-            if (band.is_partitioned && !was_partitioned) spans.push_back({.from = band.at});
-            if (!band.is_partitioned && was_partitioned) spans.back().to = band.at;
-            was_partitioned = band.is_partitioned;
+        const auto& bands = segment.event_index->partition_bands();
+        const auto end = std::ranges::partition_point(bands, [&](const auto& band) {
+            return band.previous_event <= std::min(segment.last_event, last_event) &&
+                   band.at <= range.high;
+        });
+        auto band = std::ranges::lower_bound(bands.begin(), end, range.low, {},
+                                             &raft::sim::PartitionBand::at);
+        if (band != bands.begin()) --band;
+        for (; band != end; ++band) {
+            if (band->is_partitioned && !was_partitioned) spans.push_back({.from = band->at});
+            if (!band->is_partitioned && was_partitioned) spans.back().to = band->at;
+            was_partitioned = band->is_partitioned;
         }
+    }
+    return spans;
+}
+
+// An interval in which the same faults lasted.
+struct FaultSpan {
+    Micros from = 0;
+    Micros to = 0;
+    std::vector<raft::NodeId> down_servers{};  // Sorted.
+    bool is_partitioned = false;
+};
+
+// Divides overlapping crashes and partitions into consecutive spans, so that one lane shows all.
+std::vector<FaultSpan> FaultSpans(std::vector<StripSpan> faults,
+                                  const std::vector<StripSpan>& partitions) {
+    faults.insert(faults.end(), partitions.begin(), partitions.end());
+    std::ranges::sort(faults, {}, &StripSpan::server);
+    std::set<Micros> times;
+    for (const StripSpan& fault : faults) times.insert({fault.from, fault.to});
+    std::vector<FaultSpan> spans;
+    Micros from = -1;
+    for (const Micros to : times) {
+        FaultSpan span{std::exchange(from, to), to};
+        for (const StripSpan& fault : faults) {
+            if (fault.from > span.from || fault.to < span.to) continue;
+            span.is_partitioned = span.is_partitioned || fault.server == raft::NodeId{};
+            if (fault.server != raft::NodeId{}) span.down_servers.push_back(fault.server);
+        }
+        if (span.is_partitioned || !span.down_servers.empty()) spans.push_back(std::move(span));
     }
     return spans;
 }
 
 struct StripSpans {
     std::array<std::uint64_t, 6> version{};  // Of the history that they were read from.
+    std::optional<raft::sim::Range> range{};
     std::vector<std::vector<StripSpan>> leader_rows{};
     std::vector<StripSpan> partitions{};
+    std::vector<FaultSpan> faults{};  // Only with a `range`.
 };
 
-// Returns the spans of the current branch, rebuilding them only after a band has been added.
-const StripSpans& CachedStripSpans(const View& view) {
+// Returns the spans of the current branch, rebuilding them only after a band has been added. With
+// a `range`, the cost of that does not depend on the length of the run.
+const StripSpans& CachedStripSpans(const View& view, std::optional<raft::sim::Range> range) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     std::uint64_t band_count = branch.event_index.partition_bands().size();
@@ -105,11 +158,14 @@ const StripSpans& CachedStripSpans(const View& view) {
                                                branch.overwrite_count,
                                                band_count,
                                                last_event};
-    auto& spans = view.SessionViewState<StripSpans>();
-    if (spans.version == version) return spans;
-    spans = {version,
-             LeaderRows(history, hides_future ? Lanes::Until::kNow : Lanes::Until::kEndOfBranch),
-             PartitionSpans(history, last_event)};
+    // Export shows the whole run, while the lanes behind it show a part.
+    auto& spans = view.SessionViewState<std::array<StripSpans, 2>>()[range ? 1 : 0];
+    if (spans.version == version && spans.range == range) return spans;
+    const Lanes lanes(history, hides_future ? Lanes::Until::kNow : Lanes::Until::kEndOfBranch);
+    const raft::sim::Range times = range.value_or(raft::sim::Range{0, kForever});
+    spans = {version, range, LeaderRows(lanes, times), PartitionSpans(history, times, last_event)};
+    if (range)
+        spans.faults = FaultSpans(SpansOfRole(lanes, times, DisplayRole::kDown), spans.partitions);
     return spans;
 }
 
@@ -192,10 +248,53 @@ std::vector<StripFork> StripForks(const View& view) {
     return forks;
 }
 
+// Lets the last item seek to `time_at(x)` while it is clicked or dragged.
+void SeekWithPointer(const View& view, const std::function<Micros(float x)>& time_at) {
+    if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
+    if (!ImGui::IsItemActive()) return;
+    // The first click of a double click may have closed a menu that lay over the timeline.
+    const bool is_first_click = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) == 1;
+    if (!is_first_click && ImGui::GetIO().MouseDelta.x == 0) return;
+    const auto run_end = static_cast<Micros>(EndOfRun(view));
+    view.PostIntent(GoToTime{Clamp<Micros>(time_at(ImGui::GetMousePos().x), 0, run_end)});
+}
+
+// Returns the first of `texts` that is at most `width` wide, or an empty one.
+std::string FirstThatFits(Canvas& canvas, std::initializer_list<std::string> texts,
+                          const TextStyle& style, float width) {
+    for (const std::string& text : texts) {
+        if (canvas.MeasureText(text, style).x <= width) return text;
+    }
+    return {};
+}
+
+// The parts of a timeline with lanes, from the top.
+struct LaneRects {
+    Rect faults{};
+    Rect leaders{};
+    Rect writes{};
+};
+
 class TimelineStrip {
   public:
+    // Shows the times `window` in `lanes`.
+    TimelineStrip(const View& view, const LaneRects& lanes, raft::sim::Range window)
+        : view_(view),
+          canvas_(WindowCanvas(view)),
+          area_{lanes.faults.min, lanes.writes.max},
+          lanes_(lanes),
+          spans_(CachedStripSpans(view, RangeAround(window))),
+          row_count_(std::max(static_cast<float>(spans_.leader_rows.size()), 2.0F)),
+          start_(window.low),
+          length_(static_cast<double>(window.high - window.low)),
+          track_(lanes.leaders) {}
+
+    // Shows the whole run.
     TimelineStrip(const View& view, const Rect& area)
-        : view_(view), canvas_(WindowCanvas(view)), area_(area) {
+        : view_(view),
+          canvas_(WindowCanvas(view)),
+          area_(area),
+          spans_(CachedStripSpans(view, std::nullopt)) {
         const auto has_begun = [&](const std::vector<StripSpan>& row) {
             return !row.empty() && row.front().from <= run_end_;
         };
@@ -215,15 +314,19 @@ class TimelineStrip {
     }
 
     void DrawWithPlayhead() {
-        HandlePointer();
+        const Vec2 hit_margin{theme_.spacing.small, 0};
+        PointerAreaAt("###strip", {area_.min - hit_margin, area_.max + hit_margin});
+        SeekWithPointer(view_, [&](float x) { return TimeAt(Clamp(x, area_.min.x, area_.max.x)); });
         DrawRun();
         if (!ImGui::IsItemActive()) TooltipForLastItem(view_, Tooltip().c_str());
         const float x = XAt(view_.app_state.history.now());
         // Dim the future.
         canvas_.FillRect(
-            {{x, track_.min.y - theme_.thin_stroke}, area_.max + Vec2{theme_.normal_stroke, 0}}, 0,
-            theme_.panel_fill.WithAlpha(0.55F));
-        for (const StripFork& fork : forks_) DrawFork(fork);
+            {{x, AllLanes().min.y - theme_.thin_stroke}, area_.max + Vec2{theme_.normal_stroke, 0}},
+            0, theme_.panel_fill.WithAlpha(0.55F));
+        for (const StripFork& fork : forks_) {
+            if (IsInView(fork.position.at)) DrawFork(fork);
+        }
         DrawHandle(x);
     }
 
@@ -252,11 +355,24 @@ class TimelineStrip {
     }
 
   private:
+    // Returns a range that contains `window`, and stays the same while that moves a little.
+    static raft::sim::Range RangeAround(raft::sim::Range window) {
+        const Micros length = window.high - window.low;
+        const Micros start = window.low / length * length;
+        return {start - length, start + 2 * length};
+    }
+
     void DrawRun() {
         canvas_.FillRect({track_.min, {XAt(run_end_), track_.max.y}}, theme_.corner_radius_small,
                          theme_.track_fill);
-        ForEachVisible(spans_.partitions, track_,
-                       [&](const StripSpan&, const Rect& box) { DrawPartition(box); });
+        if (lanes_) {
+            ForEachVisible(spans_.faults, lanes_->faults,
+                           [&](const FaultSpan& span, const Rect& box) { DrawFault(span, box); });
+            DrawAcknowledgments(lanes_->writes);
+        } else {
+            ForEachVisible(spans_.partitions, track_,
+                           [&](const StripSpan&, const Rect& box) { DrawPartition(box); });
+        }
         for (std::size_t row = 0; row < spans_.leader_rows.size(); ++row) {
             ForEachVisible(spans_.leader_rows[row], RowRect(row),
                            [&](const StripSpan& span, const Rect& box) { DrawLeader(span, box); });
@@ -266,19 +382,25 @@ class TimelineStrip {
     }
 
     void DrawHandle(float x) {
-        const float top = track_.min.y - 3 * theme_.scale;
-        canvas_.Line({x, top}, {x, track_.max.y + 3 * theme_.scale},
+        const float top = AllLanes().min.y - (lanes_ ? 0 : 3) * theme_.scale;
+        canvas_.Line({x, top}, {x, AllLanes().max.y + 3 * theme_.scale},
                      {theme_.accent, 2 * theme_.scale});
         canvas_.Disc({x, top}, 4.5F * theme_.scale, theme_.accent);
     }
 
+    [[nodiscard]] Rect AllLanes() const { return lanes_ ? area_ : track_; }
+    // Stays within the strip, but may lie beyond the end of the run.
     [[nodiscard]] float UnclampedXAt(Micros at) const {
-        return area_.min.x + static_cast<float>(static_cast<double>(at) / length_) * area_.width();
+        const double fraction = Clamp(static_cast<double>(at - start_) / length_, 0.0, 1.0);
+        return area_.min.x + static_cast<float>(fraction) * area_.width();
     }
     [[nodiscard]] float XAt(Micros at) const { return UnclampedXAt(std::min(at, run_end_)); }
     [[nodiscard]] Micros TimeAt(float x) const {
-        return std::llround(static_cast<double>((x - area_.min.x) / area_.width()) * length_);
+        return start_ +
+               std::llround(static_cast<double>((x - area_.min.x) / area_.width()) * length_);
     }
+    [[nodiscard]] Micros LastTimeInView() const { return std::min(TimeAt(area_.max.x), run_end_); }
+    [[nodiscard]] bool IsInView(Micros at) const { return at >= start_ && at <= LastTimeInView(); }
 
     [[nodiscard]] std::string Tooltip() const {
         if (pointed_action_ != nullptr)
@@ -312,17 +434,6 @@ class TimelineStrip {
         }
     }
 
-    void HandlePointer() {
-        const Vec2 hit_margin{theme_.spacing.small, 0};
-        PointerAreaAt("###strip", {area_.min - hit_margin, area_.max + hit_margin});
-        if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
-        if (!ImGui::IsItemActive()) return;
-        // The first click of a double click may have closed a menu that lay over the timeline.
-        const bool is_first_click = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) == 1;
-        if (!is_first_click && ImGui::GetIO().MouseDelta.x == 0) return;
-        view_.PostIntent(GoToTime{Clamp<Micros>(TimeAt(ImGui::GetMousePos().x), 0, run_end_)});
-    }
-
     [[nodiscard]] Rect RowRect(std::size_t row) const {
         const float height = track_.height() / row_count_;
         const float top = track_.min.y + height * static_cast<float>(row);
@@ -332,16 +443,16 @@ class TimelineStrip {
 
     // Calls `draw(span, box)` for at most one span in every few pixels of `row`, however long the
     // run is.
-    void ForEachVisible(const std::vector<StripSpan>& spans, const Rect& row,
-                        const auto& draw) const {
-        for (auto span = spans.begin(); span != spans.end() && span->from <= run_end_;) {
+    template <class Span>
+    void ForEachVisible(const std::vector<Span>& spans, const Rect& row, const auto& draw) const {
+        auto span = std::ranges::lower_bound(spans, start_, {}, &Span::to);
+        while (span != spans.end() && span->from <= LastTimeInView()) {
             const float left = XAt(span->from);
             const float right = std::max(XAt(span->to), left + 2 * theme_.scale);
             draw(*span, Rect{{left, row.min.y}, {right, row.max.y}});
             const Micros drawn_until = TimeAt(right);
-            span = std::partition_point(span + 1, spans.end(), [&](const StripSpan& next) {
-                return next.to <= drawn_until;
-            });
+            span = std::partition_point(span + 1, spans.end(),
+                                        [&](const Span& next) { return next.to <= drawn_until; });
         }
     }
 
@@ -364,6 +475,39 @@ class TimelineStrip {
         }
     }
 
+    void DrawFault(const FaultSpan& span, const Rect& box) {
+        canvas_.FillRect(box, theme_.corner_radius_small, theme_.alarm.WithAlpha(0.16F));
+        const TextStyle style{theme_.alarm, theme_.font_size.tiny, FontKind::kSemiBold,
+                              Align::kCenter};
+        const std::string partition =
+            span.is_partitioned ? view_.Say(_("partition", "in the timeline")) : "";
+        const std::string names = raft::Join(
+            span.down_servers, " ", [&](raft::NodeId id) { return view_.translator.Server(id); });
+        const std::string down =
+            names.empty() ? "" : view_.translator.Say(_("{servers} down"), {{"servers", names}});
+        const std::string both = down + (down.empty() || partition.empty() ? "" : ", ") + partition;
+        const std::string briefly = span.is_partitioned ? partition : names;
+        canvas_.Text(box.center(), FirstThatFits(canvas_, {both, briefly}, style, box.width()),
+                     style);
+    }
+
+    // Draws a tick for each acknowledged write, or for one in every few pixels.
+    void DrawAcknowledgments(const Rect& lane) {
+        using raft::sim::Acknowledgment;
+        const raft::sim::History& history = view_.app_state.history;
+        const raft::sim::IndexedPath path(history, history.branch());
+        for (const auto& segment : path.segments()) {
+            const auto& all = segment.event_index->acknowledgments();
+            auto tick = std::ranges::lower_bound(all, start_, {}, &Acknowledgment::at);
+            while (tick != all.end() && tick->event <= segment.last_event && IsInView(tick->at)) {
+                const float x = XAt(tick->at);
+                canvas_.Line({x, lane.min.y}, {x, lane.max.y}, {theme_.success, 2 * theme_.scale});
+                tick = std::ranges::upper_bound(tick + 1, all.end(), TimeAt(x + 2 * theme_.scale),
+                                                {}, &Acknowledgment::at);
+            }
+        }
+    }
+
     void DrawLeader(const StripSpan& span, const Rect& box) {
         const TermHue& hue = theme_.Term(HueOf(span.term));
         const FontSizes& sizes = theme_.font_size;
@@ -377,10 +521,10 @@ class TimelineStrip {
         const std::string leader_suffix = " · " + view_.translator.Server(span.server);
         const std::string full_label =
             view_.translator.Say(_("term {term}"), {{"term", term}}) + leader_suffix;
-        for (const std::string& text : {full_label, term + leader_suffix, term}) {
-            if (canvas_.MeasureText(text, style).x + theme_.spacing.small > box.width()) continue;
-            return canvas_.Text(box.center(), text, style);
-        }
+        canvas_.Text(box.center(),
+                     FirstThatFits(canvas_, {full_label, term + leader_suffix, term}, style,
+                                   box.width() - theme_.spacing.small),
+                     style);
     }
 
     // A trace has no actions, so the label has their row to itself. Returns whether there is one.
@@ -408,8 +552,9 @@ class TimelineStrip {
                                     : MilestonesOf(view_).all();
         const auto first = std::ranges::find_if(
             milestones, &raft::explain::Fact::Is<raft::explain::facts::Violated>);
-        if (first == milestones.end()) return;
-        const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
+        if (first == milestones.end() || !IsInView(first->at)) return;
+        const Vec2 center{XAt(first->at),
+                          lanes_ ? lanes_->faults.center().y : track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);
         canvas_.Line({center.x, violation_sign_.max.y}, {center.x, track_.max.y},
                      {theme_.alarm, 2 * theme_.scale});
@@ -422,8 +567,9 @@ class TimelineStrip {
         const raft::sim::History& history = view_.app_state.history;
         const raft::sim::Position start = history.StartOf(history.branch());
         const std::vector<raft::sim::BranchId> path = history.PathTo(history.branch());
-        float label_right_limit = area_.max.x + theme_.spacing.small;  // Labels end left of this.
-        Micros until = run_end_;
+        // Labels end left of this. The lane of faults leaves no room for any.
+        float label_right_limit = lanes_ ? 0 : area_.max.x + theme_.spacing.small;
+        Micros until = LastTimeInView();
         for (auto branch = path.rbegin(); branch != path.rend(); ++branch) {
             raft::sim::Position end = history.EndPositionOn(*branch, history.branch());
             if (view_.app_state.narration.has_unseen_future)
@@ -437,7 +583,7 @@ class TimelineStrip {
                  next != branch_actions.begin();
                  next = std::partition_point(branch_actions.begin(), next - 1, is_shown)) {
                 const raft::sim::HistoryAction& action = *(next - 1);
-                if (action.position < start) return;
+                if (action.position < start || action.position.at < start_) return;
                 if (KindOf(action.command) != raft::sim::CommandKind::kAction) continue;
                 const float x = XAt(action.position.at);
                 if (std::abs(ImGui::GetMousePos().x - x) < theme_.spacing.small)
@@ -489,17 +635,110 @@ class TimelineStrip {
     const Rect area_;
     const Micros run_end_ = static_cast<Micros>(EndOfRun(view_));
     const std::vector<StripFork> forks_ = StripForks(view_);
-    const StripSpans& spans_ = CachedStripSpans(view_);
+    const std::optional<LaneRects> lanes_{};
+    const StripSpans& spans_;
     float row_count_ = 1;
+    Micros start_ = 0;  // The time at the left end.
     double length_ = std::max(static_cast<double>(run_end_), kShortestLength);
     Rect track_{};
     Rect violation_sign_{};                               // Empty if there is none.
     const raft::sim::Command* pointed_action_ = nullptr;  // Its mark is above or below the pointer.
 };
 
+// ---- The lanes ----
+
+// Returns the times that lanes of `width` pixels show. They scroll only to keep the playhead in
+// view.
+raft::sim::Range LaneWindow(const View& view, float width) {
+    constexpr float kPixelsPerTimeout = 34;  // The label of a fault then fits.
+    struct Scroll {
+        Micros start = 0;
+    };
+    Micros& start = view.SessionViewState<Scroll>().start;
+    const auto timeout = static_cast<float>(view.cluster.options().node.election_timeout_max);
+    const Micros length =
+        std::max<Micros>(std::llround(timeout * width / (kPixelsPerTimeout * view.theme.scale)), 1);
+    const Micros now = view.cluster.now();
+    // The lanes must not run away under a pointer that drags the playhead.
+    const Micros margin = ImGui::IsAnyItemActive() ? 0 : length / 10;
+    start = Clamp(start, now + margin - length, now - margin);
+    start = std::max<Micros>(std::min(start, static_cast<Micros>(EndOfRun(view)) - length), 0);
+    return {start, start + length};
+}
+
+// Draws the whole run as a thin bar that marks `window`, unless that has all of it. The pointer
+// can hit it anywhere in `area`.
+void DrawOverview(const View& view, const Rect& area, raft::sim::Range window) {
+    const Theme& theme = view.theme;
+    const double run_end = EndOfRun(view);
+    if (run_end <= static_cast<double>(window.high - window.low)) return;
+    PointerAreaAt("###overview", area);
+    SeekWithPointer(view, [&](float x) {
+        return std::llround(static_cast<double>((x - area.min.x) / area.width()) * run_end);
+    });
+    if (!ImGui::IsItemActive())
+        TooltipForLastItem(view, view.Say(_("Click or drag to move through the whole run")));
+    const auto x_at = [&](Micros at) {
+        return area.min.x + static_cast<float>(static_cast<double>(at) / run_end) * area.width();
+    };
+    const Rect bar{area.min + Vec2{0, 4 * theme.scale}, {area.max.x, area.min.y + 8 * theme.scale}};
+    const float right = std::max(x_at(window.high), area.min.x + theme.spacing.small);
+    const float left = std::min(x_at(window.low), right - theme.spacing.small);
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(bar, bar.height() / 2, theme.track_fill);
+    canvas.FillRect({{left, bar.min.y}, {right, bar.max.y}}, bar.height() / 2,
+                    ImGui::IsItemHovered() ? theme.accent : theme.control_border);
+}
+
+void DrawLanes(const View& view, const Rect& area) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const std::array names{view.Say(_("Faults", "a lane of the timeline")),
+                           view.Say(_("Leaders", "a lane of the timeline")),
+                           view.Say(_("Writes", "a lane of the timeline"))};
+    const TextStyle name_style{theme.text_muted, theme.font_size.tiny};
+    float left = 0;
+    for (const char* const name : names) {
+        left = std::max(left, area.min.x + canvas.MeasureText(name, name_style).x);
+    }
+    left += theme.spacing.small;
+    // `top` and `bottom` are in unscaled pixels, out of `kTimelineLanesHeight`.
+    const auto row = [&](float top, float bottom) {
+        return Rect{{left, area.min.y + top * theme.scale},
+                    {area.max.x, area.min.y + bottom * theme.scale}};
+    };
+    const std::array rows{row(6, 20), row(23, 53), row(56, 64)};
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        canvas.Text({area.min.x, rows[i].center().y}, names[i], name_style);
+    const raft::sim::Range window = LaneWindow(view, rows[0].width());
+    TimelineStrip(view, {rows[0], rows[1], rows[2]}, window).DrawWithPlayhead();
+    DrawOverview(view, row(64, kTimelineLanesHeight), window);
+
+    const bool has_lost = view.cluster.simulation().durability_monitor.lost_count() > 0;
+    const TextStyle style{has_lost ? theme.alarm : theme.text, theme.font_size.small,
+                          FontKind::kSemiBold};
+    const std::string text = view.translator.Say(raft::explain::DescribeWriteCount(view.cluster));
+    const Rect line = row(73, 88);
+    canvas.Text({left, line.center().y}, text, FittedStyle(canvas, text, style, line.width(), 1));
+}
+
 }  // namespace
 
+bool HasTimelineLanes(const View& view) {
+    if (view.app_state.narration.has_unseen_future)
+        return view.cluster.simulation().fault_generator.generation > 0;
+    // The future counts too, or else dragging the playhead would change the layout.
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::IndexedPath path(history, history.branch());
+    return std::ranges::any_of(path.segments(), [](const auto& segment) {
+        const raft::sim::EventId event = segment.event_index->random_faults_event();
+        return event != 0 && event <= segment.last_event;
+    });
+}
+
 void DrawTimelineStrip(const View& view, const Rect& area) {
+    if (HasTimelineLanes(view) && area.width() >= 4 * view.theme.spacing.huge)
+        return DrawLanes(view, area);
     if (area.width() >= view.theme.spacing.huge) TimelineStrip(view, area).DrawWithPlayhead();
 }
 

@@ -284,6 +284,7 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
 // Sets `UiState::layout`.
 void LayOut(const View& view, Vec2 size) {
     UiState& ui = view.ui;
+    const bool has_timeline_lanes = HasTimelineLanes(view);
     const LayoutOptions options{
         .scale = view.theme.scale,
         .side_panel_width = ui.side_panel_width,
@@ -294,13 +295,23 @@ void LayOut(const View& view, Vec2 size) {
         .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
         .shows_caption = ui.caption_open || !ui.is_screenshot,
         .shows_suggestion = ui.shows_suggestions && view.shows_controls &&
-                            !view.cluster.is_read_only() &&
+                            !view.cluster.is_read_only() && !has_timeline_lanes &&
                             view.app_state.narration.kind == RunKind::kSandbox,
+        .has_timeline_lanes = has_timeline_lanes,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
     ui.layout = ui.in_present_mode
                     ? LayOutPresentation(size, TopBarHeight(size, options.scale), options)
                     : LayOutScreen(size, options);
+}
+
+void DrawPresentedTimeline(const View& view, const Rect& rect) {
+    const float scale = rect.height() / kTimelineLanesHeight;
+    const Theme theme = MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+    const Vec2 margin{theme.spacing.medium, 0};
+    BeginPanel("###timeline", rect, theme.panel_fill);
+    DrawTimelineStrip(WithTheme(view, theme), {rect.min + margin, rect.max - margin});
+    EndPanel();
 }
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
@@ -323,6 +334,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
         std::rotate(anchors.begin(), anchors.begin() + picture_anchor_count, anchors.end());
     }
     if (IsShown(layout.playback_bar)) DrawTransportBar(view, layout.playback_bar);
+    if (IsShown(layout.timeline)) DrawPresentedTimeline(view, layout.timeline);
     DrawSplitters(view, layout);
 }
 

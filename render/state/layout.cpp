@@ -77,8 +77,12 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     ScreenLayout out;
     Rect remaining_area{{0, 0}, size};
     out.top_bar = CutTop(remaining_area, TopBarHeight(size, scale));
-    const float playback_bar_height = (is_phone ? 96.0F : is_low_window ? 54.0F : 58.0F) * scale;
-    out.playback_bar = CutBottom(remaining_area, playback_bar_height);
+    const float timeline_height = options.has_timeline_lanes ? kTimelineLanesHeight
+                                  : is_phone                 ? 44.0F
+                                  : is_low_window            ? 54.0F
+                                                             : 58.0F;
+    out.playback_bar = CutBottom(
+        remaining_area, (timeline_height + (is_phone ? kPhoneButtonRowHeight : 0)) * scale);
     if (wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
     if (options.shows_side_panels && !is_phone) {
@@ -186,6 +190,12 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
         out.logs = size.x < size.y
                        ? CutBottom(remaining_area, remaining_area.height() * kPhoneLogsFraction)
                        : CutRight(remaining_area, size.x * logs_fraction);
+    }
+    if (options.has_timeline_lanes) {
+        // Below the logs, it takes nothing from the cluster. A class reads it from afar.
+        Rect& above = options.shows_side_panels && size.x >= size.y ? out.logs : remaining_area;
+        out.timeline = CutBottom(
+            above, kTimelineLanesHeight * std::max(1.25F * SizeRatio(size), options.scale));
     }
     out.main_view = remaining_area;
     return out;

@@ -13,6 +13,13 @@ namespace render::views {
 // The fraction of the width that long logs get beside the cluster in lessons, slides and videos.
 inline constexpr float kLongLogsFraction = 0.66F;
 
+// The height of a timeline with lanes, in unscaled pixels. It is that of the usual playback bar and
+// the suggestion together, so that the cluster keeps its size when the lanes appear.
+inline constexpr float kTimelineLanesHeight = 90;
+
+// On a phone, the playback bar has its buttons in a row of this height, below the timeline.
+inline constexpr float kPhoneButtonRowHeight = 52;
+
 // Returns a `UiState::scale` in [1, 4] for this window size. It grows half as fast as the window,
 // so a larger window gets both larger text and more space.
 [[nodiscard]] float SuggestedScale(Vec2 window);
@@ -40,6 +47,7 @@ struct LayoutOptions {
     bool has_long_logs = false;     // The cluster yields some of its width to the logs.
     bool shows_caption = true;
     bool shows_suggestion = false;
+    bool has_timeline_lanes = false;
     // Height in pixels of the narration strip, which replaces the caption.
     float narration_height = 0;
     // Returns the height in pixels of an action bar of this width. Empty for no action bar.
@@ -65,6 +73,7 @@ struct ScreenLayout {
     Rect logs{};
     Rect tabbed_panel{};
     Rect playback_bar{};
+    Rect timeline{};  // Only in Present mode, which has no playback bar, and only with lanes.
     bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.
 };
 

@@ -51,6 +51,13 @@ void FrameWith100000Entries(benchmark::State& state) {
     Frames(state, "run until leader\nload 1000/s for 100s\nrun 101s\nload 50/s\nrun 1s\n", {});
 }
 
+// Three minutes of Play, after random faults have run for `state.range(0)` minutes.
+void FrameOfRandomFaults(benchmark::State& state) {
+    std::string script = "seed 10\ncluster 5\nrandom-faults\nrun 5s\n";
+    for (std::int64_t minute = 0; minute < state.range(0); ++minute) script += "run 60s\n";
+    Frames(state, script.c_str(), {});
+}
+
 void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
     Frames(state, kCrowd, {});
 }
@@ -138,6 +145,12 @@ void EarlyAndLate(benchmark::internal::Benchmark* frames) {
 
 BENCHMARK(FrameWith5Servers)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWith100000Entries)->Unit(benchmark::kMicrosecond);
+BENCHMARK(FrameOfRandomFaults)
+    ->ArgName("minutes")
+    ->Arg(0)
+    ->Arg(60)
+    ->Iterations(10'800)
+    ->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWith51ServersAnd1000Messages)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf5)
     ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)

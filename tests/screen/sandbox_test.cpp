@@ -72,7 +72,7 @@ TEST_CASE("sandbox: it opens paused and on the Rules tab, with few controls") {
         std::ranges::count(window.ui.keyboard_focus.stops(), render::StopKind::kControl,
                            &render::KeyboardFocus::Stop::kind);
     constexpr int kServerCount = 5;  // Each is a tab stop too.
-    CHECK(control_count - kServerCount <= 33);
+    CHECK(control_count - kServerCount <= 34);
 }
 
 TEST_CASE("sandbox: a new size and a suggestion neither start nor stop playback") {

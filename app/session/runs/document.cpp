@@ -114,6 +114,13 @@ void Document::Advance(Micros elapsed) {
     milestone_line_.Update(feed_.milestones().past(), feed_.hidden_commands(), elapsed);
 }
 
+// Whether random faults are running, and no property has been violated since they began.
+static bool HasSurvivedRandomFaults(const raft::sim::Cluster& cluster) {
+    const raft::sim::Simulation& sim = cluster.simulation();
+    return cluster.runs_random_faults() &&
+           sim.safety_monitor.violation_count() == sim.fault_generator.violation_count_at_start;
+}
+
 bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {
     while (playback_.playing() && history_.total_work() < work_limit &&
            !runner_.is_seeking(history_) && !WaitsForReader()) {
@@ -121,7 +128,11 @@ bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {
         if (!due || *due - history_.now() > duration) return Run(duration);
         duration -= std::max<Micros>(*due - history_.now(), 0);
         auto stop = raft::sim::ScriptRunner::Stop::kReachedLimit;
+        const bool was_safe = HasSurvivedRandomFaults(cluster());
         const bool has_moved = runner_.StepOne(history_, &stop);
+        // Nobody can watch for a violation all the time, and its cause would soon be out of sight.
+        if (was_safe && cluster().runs_random_faults() && !HasSurvivedRandomFaults(cluster()))
+            playback_.Pause();
         ReportHistoryFailure();
         OnStop(stop);
         Sync();
