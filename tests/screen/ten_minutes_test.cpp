@@ -1,8 +1,9 @@
 // Plays the demonstration of docs/ten-minutes.md, with the clicks and keys that its tables name.
 //
-// The first cell of a row has **Label** for a click, `→` for a step and `→ ×3` for three. The
-// second cell has the caption that must then be on the screen. RAFTARIUM_PICTURES=FOLDER also saves
-// each picture of the page, at the row whose caption is the picture's alt text.
+// The first cell of a row has **Label** for a click, `→` for a step and `→ ×3` for three. A cell
+// with neither means to watch Play. The second cell has the caption that must then be on the
+// screen. RAFTARIUM_PICTURES=FOLDER also saves each picture of the page, at the row whose caption
+// is the picture's alt text.
 #include <doctest/doctest.h>
 
 #include <cstdlib>
@@ -28,6 +29,10 @@ namespace {
 struct Row {
     std::string inputs{};
     std::string caption{};
+
+    [[nodiscard]] bool only_watches() const {
+        return inputs.find_first_of("*`") == std::string::npos;
+    }
 };
 
 struct Page {
@@ -105,6 +110,11 @@ struct Window {
         }
     }
 
+    // Gives up after a minute.
+    void WatchUntil(const std::string& caption) {
+        for (int i = 0; i < 4 * 60 && !Find(caption); ++i) driver.DrawFrame(raft::sim::kSecond / 4);
+    }
+
     void SavePicture(const std::string& name) {
         const char* const folder = std::getenv("RAFTARIUM_PICTURES");
         // May not run: pictures are written only on request.
@@ -129,7 +139,7 @@ TEST_CASE(
         REQUIRE(page.rows.size() > 1);
         Window window(language);
         const auto play = [&](const Row& row) {
-            window.Perform(row.inputs);
+            row.only_watches() ? window.WatchUntil(row.caption) : window.Perform(row.inputs);
             CHECK_MESSAGE(Find(row.caption), row.caption, " is not in: ", TextOnScreen());
         };
         for (const Row& row : page.rows) {
@@ -139,10 +149,11 @@ TEST_CASE(
         }
         CHECK(page.picture_by_caption.empty());
 
-        // The first row only opens the sandbox. Before each other row, the lecturer now presses
-        // once too often and goes back, and then tries a crash and undoes it.
+        // The first row only opens the sandbox. Before each other row up to Play, the lecturer now
+        // presses once too often and goes back, and then tries a crash and undoes it.
+        window.Press(ImGuiKey_Space);
         window.PressWithCtrl(ImGuiKey_R);
-        for (std::size_t i = 1; i < page.rows.size(); ++i) {
+        for (std::size_t i = 1; i < page.rows.size() && !page.rows[i].only_watches(); ++i) {
             for (const ImGuiKey key :
                  {ImGuiKey_RightArrow, ImGuiKey_LeftArrow, ImGuiKey_C, ImGuiKey_RightArrow})
                 window.Press(key);
