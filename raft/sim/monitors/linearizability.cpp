@@ -20,6 +20,18 @@ void EraseOlderHalf(std::vector<Element>& elements) {
     elements.erase(elements.begin(), elements.begin() + std::ssize(elements) / 2);
 }
 
+// Returns `*shared` for modification, after replacing it by a copy if others use it.
+template <class T>
+T& Unshare(std::shared_ptr<T>& shared) {
+    if (shared.use_count() > 1) shared = std::make_shared<T>(*shared);
+    return *shared;
+}
+
+// A total order in which counting numbers ascend, so that generated values are ordered by age.
+bool IsLower(const std::string& a, const std::string& b) {
+    return a.size() != b.size() ? a.size() < b.size() : a < b;
+}
+
 void AddToTotal(std::optional<std::int64_t>& total, const std::optional<Operation>& operation) {
     if (!operation.has_value() || !total.has_value()) return;
     total = IsIncrement(operation) && operation->amount >= 0
@@ -90,10 +102,10 @@ void LinearizabilityMonitor::Reopen(const std::string& key, OperationId id, Oper
     if (!call.has_value()) {
         const auto named = key_indexes_.find(key);
         if (named == key_indexes_.end()) return;
-        std::vector<OpenCall>& abandoned = keys_[named->second].abandoned;
+        auto& abandoned = keys_[named->second].abandoned;
         const auto found = std::ranges::find(abandoned, id, &OpenCall::id);
         if (found == abandoned.end()) return;
-        call = std::move(*found);
+        call = **found;
         abandoned.erase(found);
     }
     call->id = new_id;
@@ -167,10 +179,21 @@ std::optional<LinearizabilityMonitor::OpenCall> LinearizabilityMonitor::TakePend
 
 void LinearizabilityMonitor::KeepAbandoned(Key& key, OpenCall call) {
     if (key.abandoned.size() == kKeptPerKeyMax) {
+        for (const auto& old : std::span(key.abandoned).first(kKeptPerKeyMax / 2)) {
+            if (old->operation->kind != Operation::Kind::kPut) {
+                key.forgot_other_write = true;
+                continue;
+            }
+            const std::string& value = old->operation->value;
+            key.lowest_forgotten_put =
+                std::min(key.lowest_forgotten_put.value_or(value), value, IsLower);
+            key.highest_forgotten_put =
+                std::max(key.highest_forgotten_put.value_or(value), value, IsLower);
+        }
         EraseOlderHalf(key.abandoned);
-        key.forgot_abandoned = true;
     }
-    key.abandoned.push_back(std::move(call));
+    key.abandoned.push_back(std::make_shared<OpenCall>(std::move(call)));
+    abandoned_count_ += 1;
 }
 
 void LinearizabilityMonitor::KeepCompleted(Key& key, CompletedCall call) {
@@ -190,11 +213,14 @@ void LinearizabilityMonitor::KeepCompleted(Key& key, CompletedCall call) {
 }
 
 std::size_t LinearizabilityMonitor::MemoryBytes() const {
+    // A search changes all abandoned writes of its key, which are then no longer shared.
+    const std::size_t abandoned_bytes =
+        sizeof(std::shared_ptr<OpenCall>) + (search_count_ > 0 ? sizeof(OpenCall) : 0);
     std::size_t bytes = pending_.size() * sizeof(OpenCall);
     for (const Key& key : keys_) {
         bytes += sizeof(Key) + key.old_values.size() * sizeof(OldValue) +
                  key.completed.size() * sizeof(CompletedCall) +
-                 key.abandoned.size() * sizeof(OpenCall);
+                 key.abandoned.size() * abandoned_bytes;
     }
     return bytes;
 }
@@ -211,8 +237,9 @@ void LinearizabilityMonitor::Propose(OperationId id, const Operation& operation)
     const auto named = key_indexes_.find(operation.key);
     if (named == key_indexes_.end()) return;
     Key& key = keys_[named->second];
-    const auto abandoned = std::find_if(key.abandoned.rbegin(), key.abandoned.rend(), can_execute);
-    if (abandoned != key.abandoned.rend()) Execute(key, *abandoned);
+    const auto abandoned = std::find_if(key.abandoned.rbegin(), key.abandoned.rend(),
+                                        [&](const auto& call) { return can_execute(*call); });
+    if (abandoned != key.abandoned.rend()) Execute(key, Unshare(*abandoned));
 }
 
 void LinearizabilityMonitor::Execute(Key& key, OpenCall& call) {
@@ -268,13 +295,26 @@ std::vector<SearchOperation> LinearizabilityMonitor::HistoryOf(std::size_t key_i
     for (auto& [id, call] : pending_) {
         if (call.key_index == key_index && call.operation.has_value()) add_open(call);
     }
-    for (OpenCall& call : key.abandoned) add_open(call);
+    for (std::shared_ptr<OpenCall>& call : key.abandoned) add_open(Unshare(call));
     for (const CompletedCall& call : key.completed) {
         if (call.returned <= key.forgotten_until) continue;
         history.push_back({call.operation ? &*call.operation : nullptr, &call.response.value,
                            call.invoked, call.returned});
     }
     return history;
+}
+
+bool LinearizabilityMonitor::MayNeedForgotten(const Key& key,
+                                              std::span<const SearchOperation> history) {
+    if (key.forgot_other_write) return true;
+    // A put can be left out of any order, unless an increment or a read of its value follows it.
+    const auto may_observe_put = [&](const SearchOperation& call) {
+        if (call.operation != nullptr) return call.operation->kind == Operation::Kind::kIncrement;
+        const Value& read = *call.result;
+        return read.has_value() && !IsLower(*read, *key.lowest_forgotten_put) &&
+               !IsLower(*key.highest_forgotten_put, *read);
+    };
+    return key.highest_forgotten_put.has_value() && std::ranges::any_of(history, may_observe_put);
 }
 
 bool LinearizabilityMonitor::IsRefutedBySearch(std::size_t key_index, Micros at) {
@@ -314,7 +354,7 @@ bool LinearizabilityMonitor::IsRefutedBySearch(std::size_t key_index, Micros at)
     }
     key.old_values.clear();  // `Execute` wrongly recorded them as overwritten just now.
 
-    const bool is_refuted = result.outcome == kImpossible && !key.forgot_abandoned;
+    const bool is_refuted = result.outcome == kImpossible && !MayNeedForgotten(key, history);
     key.is_violated = key.is_violated || is_refuted;
     if (result.outcome == kOutOfSteps) {
         NoteUnchecked(key, at, _("the search for another order reached its step limit"));

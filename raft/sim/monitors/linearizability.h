@@ -4,7 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -97,6 +99,8 @@ class LinearizabilityMonitor {
     [[nodiscard]] std::uint64_t search_count() const { return search_count_; }
     // Estimates the memory of a copy, without long strings. Takes time linear in the keys.
     [[nodiscard]] std::size_t MemoryBytes() const;
+    // An upper bound on the memory that all copies so far share: that of the abandoned writes.
+    [[nodiscard]] std::size_t SharedBytes() const { return abandoned_count_ * sizeof(OpenCall); }
 
   private:
     // An operation that has been invoked.
@@ -136,8 +140,12 @@ class LinearizabilityMonitor {
         std::vector<CompletedCall> completed{};  // In the order of their responses.
         std::size_t trim_at_size = kWholeHistoryMax;
         Sequence forgotten_until = 0;
-        std::vector<OpenCall> abandoned{};  // Writes only.
-        bool forgot_abandoned = false;      // If true, no search can prove a violation.
+        // Writes only. Copies of the monitor share them until one changes.
+        std::vector<std::shared_ptr<OpenCall>> abandoned{};
+        // What is known of the abandoned writes that were discarded; see `MayNeedForgotten`.
+        Value lowest_forgotten_put{};
+        Value highest_forgotten_put{};
+        bool forgot_other_write = false;
 
         // For explanations: the sum of all increments invoked; nullopt after a put, a delete, a
         // negative increment or a violation.
@@ -147,7 +155,7 @@ class LinearizabilityMonitor {
 
     // Removes the operation from `pending_`; nullopt if it was not there.
     [[nodiscard]] std::optional<OpenCall> TakePending(OperationId id);
-    static void KeepAbandoned(Key& key, OpenCall call);
+    void KeepAbandoned(Key& key, OpenCall call);
     static void KeepCompleted(Key& key, CompletedCall call);
 
     // Appends the write to the witness, unless its result would be unknown.
@@ -161,6 +169,9 @@ class LinearizabilityMonitor {
     // call of element i, for all elements before those.
     [[nodiscard]] std::vector<SearchOperation> HistoryOf(std::size_t key_index,
                                                          std::vector<OpenCall*>& open_calls);
+    // Whether a discarded abandoned write could explain a response in `history`.
+    [[nodiscard]] static bool MayNeedForgotten(const Key& key,
+                                               std::span<const SearchOperation> history);
     void NoteUnchecked(const Key& key, Micros at, const MsgId& reason);
 
     // Explains why the key's last response is not linearizable.
@@ -172,6 +183,7 @@ class LinearizabilityMonitor {
     Sequence sequence_ = 0;
     std::int64_t steps_left_ = kSearchStepsMax;
     std::uint64_t search_count_ = 0;
+    std::size_t abandoned_count_ = 0;  // Including the discarded ones.
     LocalizedText why_unchecked_{};
 };
 

@@ -326,6 +326,50 @@ TEST_CASE("linearizability: a forgotten abandoned put causes no false alarm") {
     CHECK(history.monitor.why_unchecked().english().ends_with("to keep them all"));
 }
 
+TEST_CASE("linearizability: a stale read is reported unless a forgotten write can explain it") {
+    History history = AfterPut("7");
+    const auto abandon_many = [&] {
+        for (int i = 10; i < 5000; ++i)
+            history.monitor.Abandon(history.Put(1, std::to_string(i), 30));
+        REQUIRE(history.Fits(history.Put(1, "5000", 40), "5000", 50));
+        REQUIRE(history.Fits(history.Put(1, "5001", 60), "5001", 70));
+    };
+    SUBCASE("a value outside the range of the forgotten puts") {
+        abandon_many();
+        for (const Value& stale : {Value(), Value("7"), Value("5000")}) {
+            History copy = history;
+            CHECK_FALSE(copy.Fits(copy.Read(2, 80), stale, 90));
+        }
+    }
+    SUBCASE("the value of any abandoned put") {
+        abandon_many();
+        for (const char* const value : {"10", "99", "3081", "3082", "4999"}) {
+            History copy = history;
+            CHECK(copy.Fits(copy.Read(2, 80), value, 90));
+        }
+    }
+    SUBCASE("an increment of a forgotten put") {
+        abandon_many();
+        CHECK(history.Fits(history.Increment(2, 9000, 80), "9010", 90));
+    }
+    SUBCASE("a forgotten deletion") {
+        history.monitor.Abandon(history.Delete(1, 25));
+        abandon_many();
+        CHECK(history.Fits(history.Read(2, 80), std::nullopt, 90));
+    }
+}
+
+TEST_CASE("linearizability: copies share abandoned writes, but execute them independently") {
+    History history;
+    for (int i = 0; i < 1000; ++i) history.monitor.Abandon(history.Put(1, std::to_string(i), 10));
+    CHECK(history.monitor.MemoryBytes() < 20'000);
+    for (History copy : {history, history}) {
+        copy.monitor.Propose(0, {Operation::Kind::kPut, "x", "5", 0});
+        CHECK(copy.Fits(copy.Read(2, 20), "5", 30));
+        CHECK(copy.monitor.search_count() == 0);
+    }
+}
+
 TEST_CASE("linearizability: memory stays bounded over a million operations") {
     History history;
     Rng random(1);
