@@ -175,20 +175,20 @@ RequestId Clients::NewSessionRequest(Simulation& sim, const Client& client) {
 }
 
 void Clients::ForgetOldRequests() {
-    // Once more than `kFinishedMax` requests have finished, discard the oldest down to
-    // `kFinishedKept`.
+    // Every copy of the cluster has the finished requests, so the oldest are discarded in batches.
+    // A long run has many copies, and keeps fewer requests of the load, which no script refers to.
     constexpr std::size_t kFinishedKept = 1000;
-    constexpr std::size_t kFinishedMax = 1250;
-    if (finished_count_ <= kFinishedMax) return;
-    std::size_t surplus = finished_count_ - kFinishedKept;
+    const std::size_t load_kept = requests_.back().created_at > 60 * kSecond ? 100 : kFinishedKept;
+    if (finished_count_ <= std::max(load_kept, kept_finished_count_) * 5 / 4) return;
     std::erase_if(requests_, [&](const Request& request) {
-        if (surplus == 0 || request.waiting()) return false;
+        const std::size_t kept_count = request.is_generated_load ? load_kept : kFinishedKept;
+        if (finished_count_ <= kept_count || request.waiting()) return false;
         // `retry` still needs each client's last request.
         if (ClientOf(request.client).last_request_id == request.id) return false;
-        surplus -= 1;
         finished_count_ -= 1;
         return true;
     });
+    kept_finished_count_ = finished_count_;
 }
 
 // ---- Sending requests ----

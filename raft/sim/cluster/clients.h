@@ -453,7 +453,8 @@ class Clients {
     Rng client_rng_{};
     std::vector<Client> clients_{};
     std::vector<Request> requests_{};
-    std::size_t finished_count_ = 0;  // In `requests_`.
+    std::size_t finished_count_ = 0;       // In `requests_`.
+    std::size_t kept_finished_count_ = 0;  // After the last `ForgetOldRequests`.
     RequestId last_request_id_ = 0;
     bool used_sessions_ = false;
     std::uint64_t highest_x_ = 0;

@@ -16,6 +16,7 @@
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history.h"
+#include "tests/raft/sim/history_helpers.h"
 #include "tests/raft/sim/state_text.h"
 
 namespace raft::sim::history_limits_test {
@@ -143,6 +144,13 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
     }
     CHECK(history.summary_count() <=
           limits.max_summaries + (limits.protected_summary_pages + 1) * EventIndex::kEventsPerPage);
+}
+
+TEST_CASE("history limits: a long run discards the load's requests before the user's") {
+    const History history = HistoryFrom(
+        {"cluster 1", "run 60s", "put x 1", "put y 1", "run 100ms", "load 500/s", "run 1s"});
+    CHECK(history.cluster().requests().size() < 200);
+    CHECK(history.cluster().requests().front().command() == "put x 1");
 }
 
 }  // namespace raft::sim::history_limits_test
