@@ -216,6 +216,7 @@ class Node {
     [[nodiscard]] std::optional<std::uint64_t> snapshot_bytes_stored() const {
         return snapshot_receiver_.bytes_stored();
     }
+    [[nodiscard]] const SnapshotReceiver& snapshot_receiver() const { return snapshot_receiver_; }
     // The highest log index known to be durable on this server.
     [[nodiscard]] Index saved_index() const { return saved_index_; }
 

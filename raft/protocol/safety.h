@@ -96,6 +96,11 @@ class SafetyMonitor {
     [[nodiscard]] const Log& committed_log() const { return committed_log_; }
     // Saves memory by sharing the storage of `committed_log()` with `other` where they are equal.
     void ShareLogWith(const Log& other) { committed_log_.ShareWith(other); }
+    // Estimates the memory of a copy's records, which grow with the number of terms.
+    [[nodiscard]] std::size_t MemoryBytes() const {
+        return elections_.size() * sizeof(Election) + commit_marks_.size() * sizeof(CommitMark) +
+               committers_.size() * sizeof(Committer);
+    }
 
   private:
     friend class Fingerprint;

@@ -64,6 +64,8 @@ class SnapshotReceiver {
     [[nodiscard]] std::uint64_t BytesStoredOf(NodeId leader, const InstallSnapshot& chunk) const;
     // The number of bytes received of the partial snapshot, or nullopt if there is none.
     [[nodiscard]] std::optional<std::uint64_t> bytes_stored() const;
+    // How many of those bytes take memory, which `Snapshot::padding` does not.
+    [[nodiscard]] std::size_t data_bytes() const { return partial_ ? partial_->data.size() : 0; }
 
   private:
     friend class Fingerprint;

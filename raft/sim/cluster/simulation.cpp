@@ -419,6 +419,7 @@ void Simulation::DoScheduled(std::uint64_t command_id) {
 Simulation Simulation::SaveState() {
     std::vector<Event> kept_events = std::move(events);
     events.clear();
+    save_count += 1;
     Simulation copy = *this;
     events = std::move(kept_events);
     return copy;

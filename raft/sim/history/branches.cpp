@@ -280,11 +280,28 @@ void MarkPartition(EventIndex& event_index, const Cluster& cluster) {
     event_index.MarkPartition(!PartitionSides(cluster.simulation()).empty(), cluster.now());
 }
 
+// The memory of the server's state machine and of its snapshot, without simulated bytes.
+std::size_t StateBytes(const Server& server) {
+    constexpr std::size_t kBytesPerKey = 128;  // Or per session, without long strings.
+    const StateMachine& machine = server.state_machine();
+    const Snapshot* const snapshot = server.node().snapshot().get();
+    return (machine.values().size() + machine.sessions().size()) * kBytesPerKey +
+           (snapshot == nullptr || snapshot->data == nullptr ? 0 : snapshot->data->size());
+}
+
+// The work of saving or loading a state machine, if that is what `event` of `cluster` reports.
+std::uint64_t SnapshotWorkOf(const Event& event, const Cluster& cluster) {
+    const auto* const change = NodeEventAs<LogChanged>(event);
+    const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body);
+    const bool saves = NodeEventAs<SnapshotTaken>(event) != nullptr;
+    const bool loads = (change != nullptr && change->reason == LogReason::kInstalled) ||
+                       (lifecycle != nullptr && lifecycle->change == LifecycleChange::kRestarted);
+    return saves || loads ? WorkOfCopying(StateBytes(cluster.server(*event.server))) : 0;
+}
+
 // Most events cost about the same, but some copy many entries or the whole state machine.
-std::uint64_t WorkOf(const Event& event) {
-    const auto* const snapshot_taken = NodeEventAs<SnapshotTaken>(event);
-    return 1 +
-           WorkOfCopying(snapshot_taken == nullptr ? BytesOf(event) : snapshot_taken->size_bytes);
+std::uint64_t WorkOf(const Event& event, const Cluster& cluster) {
+    return 1 + WorkOfCopying(BytesOf(event)) + SnapshotWorkOf(event, cluster);
 }
 
 }  // namespace
@@ -348,7 +365,7 @@ void History::IndexNewEvents() {
     std::uint64_t work = 0;
     for (std::size_t i = events.size() - new_event_count; i < events.size(); ++i) {
         event_index.Add(events[i]);
-        work += WorkOf(events[i]);
+        work += WorkOf(events[i], current_.cluster);
         const SummaryKind kind = event_index.pages().back().summaries.back().kind;
         changes_bands = changes_bands || ChangesBands(kind);
         changes_links = changes_links || kind == SummaryKind::kCut || kind == SummaryKind::kHeal;
@@ -409,8 +426,8 @@ bool History::CancelNextIfFailing() {
         Cluster trial = current_.cluster.SaveState();
         trial.StepEvent();
         status = trial.TakeFailure();
-        branches_[current_.branch].replay_work +=
-            CountCommand(trial, current_.cluster.last_event(), position(), status);
+        branches_[current_.branch].replay_work += CountCommand(
+            trial, current_.cluster.last_event(), position(), /*has_copied=*/true, status);
     }
     if (status.ok()) return false;
     failure_ = std::move(status);
@@ -437,8 +454,10 @@ Status History::Perform(const Command& command) {
     const EventId previous_event = current_.cluster.last_event();
     std::uint64_t work = 0;
     const auto execute = [&](Cluster& cluster) {
+        const std::uint64_t save_count = cluster.simulation().save_count;
         Status status = cluster.Do(command);
-        work = CountCommand(cluster, previous_event, start_position, status);
+        const bool has_copied = cluster.simulation().save_count != save_count;
+        work = CountCommand(cluster, previous_event, start_position, has_copied, status);
         return status;
     };
     if (!at_end()) {
@@ -557,10 +576,6 @@ Status History::RollBackOnFailure(const Mark& mark) {
 
 namespace {
 
-// An entry with a short command, in the log storage that all copies share, and the event with
-// which a restarted server applies it: that server applies its whole log in one step.
-constexpr std::size_t kBytesOfEntry = 200 + 2 * sizeof(Event);
-
 std::size_t CommandBytes(const Entry& entry) {
     const LogCommand* const command = entry.command();
     return command == nullptr ? 0 : command->operation.key.size() + command->operation.value.size();
@@ -569,21 +584,17 @@ std::size_t CommandBytes(const Entry& entry) {
 // The server's memory beyond its queues. Only entries that equal those in `committed_log` are
 // shared.
 std::size_t UnsharedBytes(const Server& server, const Log& committed_log) {
-    // Heap memory of a typical idle server, and of one key or session in its state machine.
-    constexpr std::size_t kIdleServerBytes = 4096;
-    constexpr std::size_t kBytesPerKey = 128;
+    constexpr std::size_t kIdleServerBytes = 4096;  // Heap memory of a typical idle server.
     constexpr Index kEntriesPerByte = 32;  // For the page pointers of its log and its disk's.
     const Node& node = server.node();
     const Log& log = node.log();
-    std::size_t bytes = sizeof(Server) + kIdleServerBytes +
-                        node.snapshot_bytes_stored().value_or(0) +
+    std::size_t bytes = sizeof(Server) + kIdleServerBytes + StateBytes(server) +
+                        node.snapshot_receiver().data_bytes() +
                         (log.last_index() - log.base().index) / kEntriesPerByte;
     for (const auto& [key, value] : server.state_machine().values())
-        bytes += kBytesPerKey + key.size() + value.size();
+        bytes += key.size() + value.size();
     for (const auto& [client, session] : server.state_machine().sessions())
-        bytes += kBytesPerKey + (session.last_value ? session.last_value->size() : 0);
-    if (node.snapshot() != nullptr && node.snapshot()->data != nullptr)
-        bytes += node.snapshot()->data->size();
+        bytes += session.last_value ? session.last_value->size() : 0;
     if (log.empty() || committed_log.Matches(log.last())) return bytes;
     const Index last_shared_index =
         committed_log.Matches(
@@ -600,6 +611,7 @@ std::size_t UnsharedBytes(const Cluster& cluster) {
     const Network& network = cluster.network();
     std::size_t bytes =
         sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
+        cluster.simulation().safety_monitor.MemoryBytes() +
         cluster.simulation().clients.past_messages().size() * sizeof(ClientMessage) +
         cluster.clients().size() * sizeof(Client) + cluster.simulation().clients.MonitorBytes() +
         cluster.simulation().scheduled_commands.size() * sizeof(ScheduledCommand) +
@@ -624,13 +636,23 @@ std::size_t CommandBytes(const Cluster& cluster, const Checkpoint* previous) {
     return bytes;
 }
 
-Index LongestLog(const Cluster& cluster) {
-    Index longest = 0;
-    for (const Server& server : cluster.servers()) {
-        longest = std::max(longest, server.node().log().last_index());
+// The memory that a checkpoint shares with the earlier ones, or needs only briefly.
+std::size_t SharedBytes(const Checkpoint& checkpoint) {
+    constexpr std::size_t kBytesOfEntry = 200;  // With a short command.
+    const Simulation& sim = checkpoint.cluster->simulation();
+    // The safety monitor keeps the committed entries, even if every server has compacted them.
+    Index entry_count = sim.safety_monitor.committed_log().last_index();
+    Index longest_log = 0;
+    for (const Server& server : sim.servers) {
+        const Log& log = server.node().log();
+        entry_count = std::max(entry_count, log.last_index());
+        longest_log = std::max(longest_log, log.last_index() - log.base().index);
     }
-    // The safety monitor keeps the committed entries, even if every disk is wiped.
-    return std::max(longest, cluster.simulation().safety_monitor.committed_log().last_index());
+    // A restarted server applies its whole log in one step, with an event for each entry. Each
+    // server also has its own pointers to the shared entries, of about a byte per entry.
+    return checkpoint.committed_payload_bytes + entry_count * kBytesOfEntry +
+           longest_log * (2 * sizeof(Event) + sim.servers.size()) +
+           sim.clients.linearizability_monitor().SharedBytes();
 }
 
 Status TooMuchToHold() {
@@ -659,6 +681,7 @@ void History::AddCheckpoint() {
         {position(), std::make_shared<const Cluster>(std::move(copy.cluster)), bytes, command_bytes,
          std::exchange(current_branch.replay_work, 0)});
     copy_work_ = WorkOfCopying(bytes);
+    backlog_work_ = WorkOfCopying(BacklogBytes(current_.cluster.simulation()));
     total_work_ += copy_work_;
     const auto exceeds_limits = [this] {
         std::size_t used_bytes = 0;
@@ -778,12 +801,6 @@ std::size_t History::summary_count() const {
 // ---- Memory accounting ----
 
 void History::RecountRetainedBytes() {
-    const auto shared_bytes_of = [](const Checkpoint& checkpoint) {
-        // Each server has its own pointers to the shared entries, of about a byte per entry.
-        return checkpoint.committed_payload_bytes +
-               LongestLog(*checkpoint.cluster) *
-                   (kBytesOfEntry + checkpoint.cluster->servers().size());
-    };
     retained_bytes_ = summary_count() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {
         retained_bytes_ +=
@@ -792,8 +809,8 @@ void History::RecountRetainedBytes() {
         for (const Checkpoint& checkpoint : branch.checkpoints)
             retained_bytes_ += checkpoint.unshared_bytes;
         const std::size_t bytes_at_fork =
-            branch.parent.has_value() ? shared_bytes_of(BeforeFork(branch)) : 0;
-        const std::size_t bytes_at_end = shared_bytes_of(branch.checkpoints.back());
+            branch.parent.has_value() ? SharedBytes(BeforeFork(branch)) : 0;
+        const std::size_t bytes_at_end = SharedBytes(branch.checkpoints.back());
         retained_bytes_ += bytes_at_end - std::min(bytes_at_fork, bytes_at_end);
     }
 }
@@ -806,14 +823,18 @@ std::uint64_t History::ReplayWork(const Branch& branch, const Position& position
 }
 
 std::uint64_t History::CountCommand(const Cluster& cluster, EventId last_event,
-                                    const Position& start_position, const Status& status) {
-    // A tick emits no event unless a timer fires. A command may copy the cluster, and may search
-    // all messages for each event.
+                                    const Position& start_position, bool has_copied,
+                                    const Status& status) {
+    // A tick emits no event unless a timer fires. Any command may search the backlog, and all
+    // messages again for each event.
     constexpr std::uint64_t kSearchedPerUnit = 512;
     const std::uint64_t event_count = cluster.last_event() - last_event;
     std::uint64_t work =
-        copy_work_ + (cluster.position().stage_count - start_position.stage_count) / kStageCount +
+        (has_copied ? copy_work_ : backlog_work_) +
+        (cluster.position().stage_count - start_position.stage_count) / kStageCount +
         event_count * (1 + cluster.network().capacity() / kSearchedPerUnit);
+    for (const Event& event : std::span(cluster.events()).last(event_count))
+        work += SnapshotWorkOf(event, cluster);
     // Such a command was rolled back, so its work can no longer be read from the cluster.
     if (status.code() == Status::Code::kTooManyEvents) work += kWorkPerFrameMax;
     CountCommandWork(work);

@@ -382,7 +382,8 @@ class History {
     // Accounts for a command that has taken `cluster` from event `last_event` and position
     // `start_position` to its present state, or has failed with `status`. Returns its work.
     std::uint64_t CountCommand(const Cluster& cluster, EventId last_event,
-                               const Position& start_position, const Status& status);
+                               const Position& start_position, bool has_copied,
+                               const Status& status);
     void CountCommandWork(std::uint64_t work);
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `is_simulating` (about to simulate new events) and the history is full.
@@ -457,7 +458,8 @@ class History {
     bool backlog_exceeded_ = false;     // The backlog has stopped the simulation at the cursor.
     std::uint64_t total_work_ = 0;
     std::uint64_t command_work_ = 0;
-    std::uint64_t copy_work_ = 0;  // Of copying the cluster, as of the latest checkpoint.
+    std::uint64_t copy_work_ = 0;     // Of copying the cluster, as of the latest checkpoint.
+    std::uint64_t backlog_work_ = 0;  // Of searching its backlog, likewise.
     // The value of `total_work_` at which the current `back` gives up.
     std::uint64_t back_work_deadline_ = 0;
     std::uint64_t jump_count_ = 0;

@@ -127,6 +127,50 @@ TEST_CASE("script limits: expensive commands that take no time share a budget") 
     CHECK(Has(error_of("", "cluster 25\n"), "too much computation"));
 }
 
+TEST_CASE("script limits: a command is charged for the state only if it copies the state") {
+    History history(Cluster(), {.events_per_checkpoint = 1024});
+    Do(history, {"cluster 3", "timeout S1", "run until leader"});
+    for (int i = 0; i < 5000; ++i) Do(history, {"put k" + std::to_string(i) + " 1", "run 3ms"});
+    Do(history, {"run 10s"});
+    const auto work_of = [&](const std::string& line) {
+        const std::uint64_t before = history.command_work();
+        Do(history, {line});
+        return history.command_work() - before;
+    };
+    CHECK(work_of("snapshot S2") > 0);
+    for (const char* const line : {"isolate S3", "heal", "crash S2", "put x 1"})
+        CHECK_MESSAGE(work_of(line) == 0, line);
+    CHECK(work_of("restart S2") > 0);
+    CHECK(work_of("deliver all") > 500);
+}
+
+TEST_CASE("script limits: simulated bytes take neither memory nor work") {
+    History history(Cluster(), {.events_per_checkpoint = 256, .max_bytes = 20'000'000});
+    Do(history, {"cluster 3", "set chunk 4MB", "timeout S1", "run until leader", "crash S3",
+                 "put k 1 size 1GB", "run 120ms", "snapshot S1"});
+    CHECK(history.total_work() < 10'000);
+    CHECK(Try(history, "restart S3").ok());
+    CHECK(Try(history, "run until S3 applied 1 within 100s").ok());
+}
+
+TEST_CASE("script limits: only uncompacted entries count for a restart that would apply them") {
+    const auto bytes_with = [](const std::string& interval) {
+        History history(Cluster(), {.max_checkpoints = 2, .max_summaries = 0});
+        history.SetDiscardsEvents(true);
+        Do(history, {"cluster 1", "set snapshot-every " + interval, "load 1000/s", "run 10s"});
+        return history.retained_bytes();
+    };
+    CHECK(bytes_with("100") + 9000 * sizeof(Event) < bytes_with("100000"));
+}
+
+TEST_CASE("script limits: the records of elections count in every checkpoint") {
+    History history(Cluster(), {.events_per_checkpoint = 256});
+    Do(history, {"cluster 1"});
+    const std::vector<Checkpoint>& checkpoints = history.branches().front().checkpoints;
+    for (int i = 0; i < 500; ++i) Do(history, {"run until leader", "crash S1", "restart S1"});
+    CHECK(checkpoints.back().unshared_bytes > checkpoints.front().unshared_bytes + 10'000);
+}
+
 TEST_CASE("script limits: back gives up and stays, and no seek replays more than its limit") {
     History history(Cluster(), {.events_per_checkpoint = 256,
                                 .max_checkpoints = 2,
