@@ -344,6 +344,7 @@ void History::Restart(EventId last_event_before_restart) {
     root_branch.fork_position =
         position();  // Not time 0 if the history starts from a copy of a cluster.
     reloaded_summary_pages_.clear();
+    temporary_checkpoint_.reset();
     undone_from_.reset();
     event_bytes_ = action_bytes_ = counted_events_ = 0;
     backlog_exceeded_ = false;
@@ -516,6 +517,7 @@ void History::TruncateBranch(const Replay& end, EventId last_event) {
     // Truncating within a page requires its summaries.
     if (last_event >= event_index.first_event())
         LoadSummaries(end.branch, event_index.PageOf(last_event));
+    temporary_checkpoint_.reset();
     branch.end_position = end.position();
     branch.end_event = last_event;
     branch.replay_work = ReplayWork(branch, branch.end_position);

@@ -511,15 +511,22 @@ History::Replay History::StartReplay(BranchId branch, const IsBefore& is_before)
     }
     if (nearest == nullptr) nearest = &branches_.front().checkpoints.front();
     total_work_ += WorkOfCopying(nearest->unshared_bytes);
-    // The cursor may be nearer.
-    const BranchId owner = OwnerOf(cursor());
+    // The cursor or the temporary checkpoint may be nearer.
     const std::vector<BranchId> path = PathTo(branch);
-    const bool on_path = std::find(path.begin(), path.end(), owner) != path.end() &&
-                         position() <= EndPositionOn(owner, branch);
-    const bool starts_from_cursor =
-        on_path && position() > nearest->position && is_before(position(), current_.cluster);
-    Replay replay{starts_from_cursor ? current_.cluster.SaveState() : *nearest->cluster,
-                  starts_from_cursor ? current_.action_count : nearest->position.action_count,
+    Replay* nearer = nullptr;
+    const auto consider = [&](Replay& other) {
+        const Position at = other.position();
+        const BranchId owner = OwnerOf({other.branch, at});
+        const bool on_path =
+            std::ranges::count(path, owner) > 0 && at <= EndPositionOn(owner, branch);
+        if (on_path && at > (nearer != nullptr ? nearer->position() : nearest->position) &&
+            is_before(at, other.cluster))
+            nearer = &other;
+    };
+    consider(current_);
+    if (temporary_checkpoint_) consider(*temporary_checkpoint_);
+    Replay replay{nearer != nullptr ? nearer->cluster.SaveState() : *nearest->cluster,
+                  nearer != nullptr ? nearer->action_count : nearest->position.action_count,
                   branch};
     (void)replay.cluster.TakeFailure();
     replay.cluster.SetRecording(false);
@@ -527,9 +534,17 @@ History::Replay History::StartReplay(BranchId branch, const IsBefore& is_before)
 }
 
 History::Replay History::StartReplayBeforeEvent(BranchId branch, EventId event) {
-    return StartReplay(branch, [&](const Position&, const Cluster& cluster) {
+    const auto is_before = [&](const Position&, const Cluster& cluster) {
         return cluster.last_event() < event;
-    });
+    };
+    Replay replay = StartReplay(branch, is_before);
+    const EventId margin = limits_.events_per_checkpoint / 2;
+    if (event < replay.cluster.last_event() + 3 * margin || copy_work_ > margin) return replay;
+    ReplayPastEvent(replay, event - margin);
+    // One step can emit more events than the margin.
+    if (replay.cluster.last_event() >= event) return StartReplay(branch, is_before);
+    temporary_checkpoint_ = replay;
+    return replay;
 }
 
 // ---- Replaying ----

@@ -439,6 +439,9 @@ class History {
     HistoryLimits limits_{};
     std::vector<Branch> branches_{};
     Replay current_{};
+    // Where the latest long replay came close to its target. A view that looks into the past needs
+    // several replays to about the same point, and Back needs more.
+    std::optional<Replay> temporary_checkpoint_{};
     // Emitted by the cluster's construction, so no replay reproduces them.
     std::vector<Event> construction_events_{};
     // Recently regenerated pages.

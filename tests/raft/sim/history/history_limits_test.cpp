@@ -146,6 +146,23 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
           limits.max_summaries + (limits.protected_summary_pages + 1) * EventIndex::kEventsPerPage);
 }
 
+TEST_CASE("history limits: a discarded future is not used to replay its replacement") {
+    History history(Cluster(), {.events_per_checkpoint = 256, .max_checkpoints = 2});
+    Do(history, {"run 10s"});
+    const EventId event = history.cluster().last_event() / 2;
+    (void)history.Events(0, event, event);
+    Do(history, {"goto 1s"});
+    SUBCASE("overwritten") {
+        history.MarkUndone();
+    }
+    SUBCASE("on another branch") {}
+    Do(history, {"crash S1", "run 8s"});
+    const Seen seen{history.cursor(), StateText(history.cluster())};
+    Do(history, {"run 9s"});
+    history.Go(seen.cursor);
+    CHECK(StateText(history.cluster()) == seen.state);
+}
+
 TEST_CASE("history limits: a long run discards the load's requests before the user's") {
     const History history = HistoryFrom(
         {"cluster 1", "run 60s", "put x 1", "put y 1", "run 100ms", "load 500/s", "run 1s"});
