@@ -263,10 +263,9 @@ void ListRejections(const View& view, raft::sim::EventId last,
                                           {say(_("{server} rejects {request}")),
                                            say(_("{server} rejected {request} from {sender}."))}));
     };
-    const raft::sim::History& history = view.app_state.history;
-    const raft::sim::IndexedPath path(history, history.branch());
-    last = std::min(last, path.last_event());
-    path.Each(last - std::min(last, kScannedMax) + 1, last, add);
+    raft::sim::History& history = view.app_state.history;
+    last = std::min(last, history.branches()[history.branch()].end_event);
+    raft::sim::SummaryReader(history).Each(last - std::min(last, kScannedMax) + 1, last, add);
     const auto latest = std::span(rejections).last(std::min(rejections.size(), kRejectionsMax));
     moments.insert(moments.end(), latest.begin(), latest.end());
 }

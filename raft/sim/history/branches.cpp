@@ -778,7 +778,7 @@ std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
 
 void History::TrimSummaries() {
     // The most recently loaded pages are protected from eviction.
-    while (reloaded_summary_pages_.size() > limits_.protected_summary_pages)
+    while (reloaded_summary_pages_.size() > limits_.max_reloaded_pages)
         reloaded_summary_pages_.pop_front();
     while (summary_count() > limits_.max_summaries) {
         std::optional<std::pair<BranchId, std::size_t>> page_to_evict;

@@ -172,8 +172,7 @@ bool AcknowledgesWrite(const Event& event) {
 
 void Count(EventIndex::Page& page, SummaryKind kind) {
     page.event_count += 1;
-    if (kind == SummaryKind::kDelivered) page.delivered_count += 1;
-    if (kind == SummaryKind::kCommit) page.commit_count += 1;
+    page.kinds[static_cast<std::size_t>(kind)] = true;
 }
 
 }  // namespace
@@ -345,14 +344,14 @@ void EventIndex::DropSummaries(std::size_t page) {
 }
 
 void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> events,
-                                  SendEventMap in_flight) {
+                                  SendEventMap& in_flight) {
     Page& page = pages_[number];
     if (!page.summaries.empty()) return;
     page.summaries.reserve(page.event_count);
     for (const Event& event : events) {
+        if (event.id >= page.first_event + page.event_count) break;
         const EventId send_event = OriginOf(event, in_flight);
         if (event.id < page.first_event) continue;
-        if (event.id >= page.first_event + page.event_count) break;
         page.summaries.push_back(SummarizeEvent(event, page.start_time, send_event));
     }
     RAFT_CHECK(page.summaries.size() == page.event_count);

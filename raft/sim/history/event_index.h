@@ -4,6 +4,7 @@
 // follow causes. `History::Events` reconstructs the full events.
 #pragma once
 
+#include <bitset>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -119,8 +120,8 @@ class EventIndex {
         Micros start_time = 0;
         Micros end_time = 0;  // Time of its last event.
         std::uint32_t event_count = 0;
-        std::uint32_t delivered_count = 0;
-        std::uint32_t commit_count = 0;
+        // The kinds of its events, so that a search can skip it without regenerating it.
+        std::bitset<static_cast<std::size_t>(SummaryKind::kOther) + 1> kinds{};
         std::vector<EventSummary> summaries{};  // Empty if the summaries were dropped.
     };
 
@@ -172,8 +173,9 @@ class EventIndex {
     [[nodiscard]] std::size_t fixed_bytes() const;
     void DropSummaries(std::size_t page);
     // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
-    // start earlier), and `in_flight` is the state just before its first element.
-    void RestoreSummaries(std::size_t page, std::span<const Event> events, SendEventMap in_flight);
+    // start earlier), and `in_flight` is the state just before its first element. Advances
+    // `in_flight` to the end of the page.
+    void RestoreSummaries(std::size_t page, std::span<const Event> events, SendEventMap& in_flight);
 
   private:
     EventId first_event_ = 1;

@@ -79,6 +79,15 @@ bool Counts(const EventSummary& summary, StepUnit unit) {
     }
 }
 
+// Whether `page` may have an event that `Counts`. It need not have its summaries.
+bool MayCount(const EventIndex::Page& page, StepUnit unit) {
+    for (std::size_t kind = 0; kind < page.kinds.size(); ++kind) {
+        const EventSummary summary{.kind = static_cast<SummaryKind>(kind), .peer_number = 1};
+        if (page.kinds[kind] && Counts(summary, unit)) return true;
+    }
+    return false;
+}
+
 // Whether `command` belongs to the initial state if nothing has happened before it.
 bool SetsUp(const Command& command) {
     if (EffectOf(command) == CommandEffect::kFigureStyle) return true;
@@ -356,8 +365,7 @@ std::optional<EventId> History::LastOf(StepUnit unit, EventId last_event) {
             if (total_work_ > back_work_deadline_) return std::nullopt;
             const std::size_t page_index = event_index.PageOf(id);
             const EventIndex::Page& page = event_index.pages()[page_index];
-            const bool page_has_none = (unit == StepUnit::kCommit && page.commit_count == 0) ||
-                                       (unit == StepUnit::kMessage && page.delivered_count == 0);
+            const bool page_has_none = !MayCount(page, unit);
             if (!page_has_none) LoadSummaries(ancestor, page_index);
             for (; !page_has_none && id >= page.first_event; --id) {
                 if (Counts(page.summaries[id - page.first_event], unit)) return id;
@@ -755,28 +763,33 @@ std::optional<IndexedEvent> History::FindIndexed(BranchId branch, EventId event)
     }
 }
 
-void History::LoadSummaries(BranchId owner, std::size_t number) {
+void History::LoadSummaries(BranchId owner, std::size_t first_page, EventId last_wanted) {
     EventIndex& event_index = branches_[owner].event_index;
-    const EventIndex::Page& page = event_index.pages()[number];
-    if (!page.summaries.empty()) return;
-    Replay replay = StartReplayBeforeEvent(owner, page.first_event);
+    const std::vector<EventIndex::Page>& pages = event_index.pages();
+    if (!pages[first_page].summaries.empty()) return;
+    Replay replay = StartReplayBeforeEvent(owner, pages[first_page].first_event);
     replay.cluster.SetRecording(true);
     SendEventMap in_flight = SendEventsOf(replay.cluster.network());
-    const EventId last_event = page.first_event + page.event_count - 1;
-    while (replay.cluster.last_event() < last_event && ReplayOneMove(replay)) {
-        // If the page is far from the checkpoint, discard earlier events along the way.
-        const bool is_before_page = replay.cluster.last_event() < page.first_event;
-        if (!is_before_page || replay.cluster.events().size() < EventIndex::kEventsPerPage)
-            continue;
-        replay.cluster.ClearEvents();
-        in_flight = SendEventsOf(replay.cluster.network());
-    }
     std::vector<Event> events;
     if (!branches_[owner].parent.has_value()) events = construction_events_;
-    const std::vector<Event>& replayed_events = replay.cluster.events();
-    events.insert(events.end(), replayed_events.begin(), replayed_events.end());
-    event_index.RestoreSummaries(number, events, std::move(in_flight));
-    reloaded_summary_pages_.emplace_back(owner, number);
+    const std::size_t end_page = std::min(pages.size(), first_page + limits_.max_reloaded_pages);
+    for (std::size_t i = first_page; i < end_page && pages[i].summaries.empty(); ++i) {
+        const EventId last_event = pages[i].first_event + pages[i].event_count - 1;
+        while (replay.cluster.last_event() < last_event && ReplayOneMove(replay)) {
+            // If the page is far from the checkpoint, discard earlier events along the way.
+            const bool is_before_page = replay.cluster.last_event() < pages[i].first_event;
+            if (!is_before_page || replay.cluster.events().size() < EventIndex::kEventsPerPage)
+                continue;
+            replay.cluster.ClearEvents();
+            in_flight = SendEventsOf(replay.cluster.network());
+        }
+        events.insert(events.end(), replay.cluster.events().begin(), replay.cluster.events().end());
+        replay.cluster.ClearEvents();
+        event_index.RestoreSummaries(i, events, in_flight);
+        reloaded_summary_pages_.emplace_back(owner, i);
+        if (last_event >= last_wanted) break;
+        std::erase_if(events, [&](const Event& event) { return event.id <= last_event; });
+    }
     TrimSummaries();
 }
 

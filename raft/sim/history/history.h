@@ -105,6 +105,8 @@ struct HistoryLimits {
     std::size_t max_summaries = std::size_t{1} << 22;         // Event summaries in all branches.
     // The current branch's last pages always keep their summaries.
     std::size_t protected_summary_pages = 64;
+    // So do the pages that were regenerated last, or a view could need a replay in every frame.
+    std::size_t max_reloaded_pages = 512;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
     std::size_t max_bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t max_branches = 1000;               // Pruned ones do not count.
@@ -277,8 +279,9 @@ class History {
                                             EventId last_event);
     // Returns the summary of `event`; nullopt if it is not on the path to `branch`.
     [[nodiscard]] std::optional<IndexedEvent> FindIndexed(BranchId branch, EventId event);
-    // Regenerates the summaries of a page of the branch `owner` if they were dropped.
-    void LoadSummaries(BranchId owner, std::size_t page);
+    // Regenerates the summaries of a page of the branch `owner` if they were dropped. The same
+    // replay also serves the dropped pages that directly follow, as far as event `last_wanted`.
+    void LoadSummaries(BranchId owner, std::size_t page, EventId last_wanted = 0);
 
     // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoint_count() const;

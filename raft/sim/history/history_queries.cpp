@@ -114,12 +114,13 @@ IndexedPath::IndexedPath(const History& history, BranchId branch) {
                              .last_event = std::min(event_index.last_event(),
                                                     history.LastEventOn(ancestor, branch)),
                              .end_time = history.EndPositionOn(ancestor, branch).at});
-        last_event_ = std::max(last_event_, segments_.back().last_event);
     }
 }
 
-IndexedPath::Found IndexedPath::Find(EventId id) const {
-    for (auto segment = segments_.rbegin(); segment != segments_.rend(); ++segment) {
+// ---- SummaryReader ----
+
+SummaryReader::Found SummaryReader::Find(EventId id) const {
+    for (auto segment = path_.segments().rbegin(); segment != path_.segments().rend(); ++segment) {
         if (id < segment->first_event || id > segment->last_event) continue;
         const auto& pages = segment->event_index->pages();
         // Nearly all pages are full, so try to compute the page number before searching.
@@ -129,19 +130,21 @@ IndexedPath::Found IndexedPath::Find(EventId id) const {
             id < pages[page_index].first_event + pages[page_index].event_count;
         if (!guessed_right) page_index = segment->event_index->PageOf(id);
         const EventIndex::Page& page = pages[page_index];
-        if (page.summaries.empty()) return {};
+        if (page.summaries.empty()) history_.LoadSummaries(segment->branch, page_index);
         const EventSummary& summary = page.summaries[id - page.first_event];
-        return {page.start_time + summary.time_offset, &summary};
+        return {page.start_time + summary.time_offset, summary};
     }
     return {};
 }
 
-EventId IndexedPath::LastEventUntil(Micros at) const {
-    for (auto segment = segments_.rbegin(); segment != segments_.rend(); ++segment) {
-        if (segment->first_event > segment->last_event) continue;
-        const EventId last =
-            std::min(segment->event_index->LastEventUntil(at), segment->last_event);
-        if (last >= segment->first_event) return last;
+EventId SummaryReader::LastEventUntil(Micros at) const {
+    for (auto segment = path_.segments().rbegin(); segment != path_.segments().rend(); ++segment) {
+        const EventIndex& event_index = *segment->event_index;
+        const EventId bound = std::min(event_index.LastEventUntil(at), segment->last_event);
+        if (bound < segment->first_event) continue;
+        // The index knows only the right page until that has its summaries.
+        history_.LoadSummaries(segment->branch, event_index.PageOf(bound));
+        return std::min(event_index.LastEventUntil(at), bound);
     }
     return 0;
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "raft/sim/history/history.h"
@@ -47,8 +48,7 @@ struct CondensedChain {
                                            std::size_t head_count = 7, std::size_t tail_count = 3);
 
 // A view of the event indices along the path to a branch, as one sequence. Cheap to construct;
-// valid until the history moves or grows.
-
+// valid until the history moves or grows. Use `SummaryReader` to read their summaries.
 class IndexedPath {
   public:
     // The portion of one branch's own part that lies on the path.
@@ -59,60 +59,61 @@ class IndexedPath {
         EventId last_event = 0;  // Less than `first_event` if the segment has no events.
         Micros end_time = 0;     // Time of the next fork, or of the end.
     };
-    struct Found {
-        Micros at = 0;
-        const EventSummary* summary = nullptr;
-    };
 
     IndexedPath(const History& history, BranchId branch);
 
     [[nodiscard]] const std::vector<PathSegment>& segments() const { return segments_; }
-    [[nodiscard]] EventId last_event() const { return last_event_; }
-    // The result's `summary` is null if the event is not on the path or its page has no summaries.
+
+  private:
+    std::vector<PathSegment> segments_{};
+};
+
+// Reads the event summaries on the path to the current branch, and regenerates those that were
+// dropped. Cheap to construct; valid until the history moves or grows.
+class SummaryReader {
+  public:
+    // A view must not read events that lie further apart, or it would regenerate them in every
+    // frame; see `HistoryLimits::max_reloaded_pages`.
+    static constexpr EventId kReach = 4'000'000;
+
+    struct Found {
+        Micros at = 0;
+        std::optional<EventSummary> summary{};  // A copy, because a later read may drop its page.
+    };
+
+    explicit SummaryReader(History& history)
+        : history_(history), path_(history, history.branch()) {}
+
+    // The result has no `summary` if the event is not on the path.
     [[nodiscard]] Found Find(EventId id) const;
     // The last event at or before `at`; 0 if there is none.
     [[nodiscard]] EventId LastEventUntil(Micros at) const;
-
-    // Calls `visit(segment, page_index, page)` for every page that overlaps the events [first,
-    // last].
-    template <class Look>
-    void EachPage(EventId first, EventId last, Look&& visit) const;
-    // Calls `visit(id, at, summary)`, in order, for each event in [first, last] whose summary is
-    // loaded.
+    // Calls `visit(id, at, summary)`, in order, for each event in [first, last] that is on the path
+    // and within `kReach` of `last`.
     template <class Look>
     void Each(EventId first, EventId last, Look&& visit) const;
 
   private:
-    std::vector<PathSegment> segments_{};
-    EventId last_event_ = 0;
+    History& history_;
+    IndexedPath path_;
 };
 
 template <class Look>
-void IndexedPath::EachPage(EventId first, EventId last, Look&& visit) const {
-    for (const PathSegment& segment : segments_) {
-        const EventId from = std::max(first, segment.first_event);
+void SummaryReader::Each(EventId first, EventId last, Look&& visit) const {
+    first = std::max(first, last - std::min(last, kReach));
+    for (const IndexedPath::PathSegment& segment : path_.segments()) {
         const EventId to = std::min(last, segment.last_event);
-        if (from > to) continue;
-        const auto& pages = segment.event_index->pages();
-        const std::size_t end = segment.event_index->PageOf(to);
-        for (std::size_t i = segment.event_index->PageOf(from); i <= end; ++i)
-            visit(segment, i, pages[i]);
-    }
-}
-
-template <class Look>
-void IndexedPath::Each(EventId first, EventId last, Look&& visit) const {
-    EachPage(
-        first, last, [&](const PathSegment& segment, std::size_t /*number*/, const auto& page) {
-            if (page.summaries.empty()) return;
-            const EventId from = std::max({first, segment.first_event, page.first_event});
-            const EventId to =
-                std::min({last, segment.last_event, page.first_event + page.summaries.size() - 1});
-            for (EventId id = from; id <= to; ++id) {
-                const EventSummary& summary = page.summaries[id - page.first_event];
+        for (EventId id = std::max(first, segment.first_event); id <= to;) {
+            const std::size_t page_index = segment.event_index->PageOf(id);
+            history_.LoadSummaries(segment.branch, page_index, to);
+            const EventIndex::Page& page = segment.event_index->pages()[page_index];
+            // If `visit` causes the page to be dropped, the outer loop loads it again.
+            for (; id <= to && id - page.first_event < page.summaries.size(); ++id) {
+                const EventSummary summary = page.summaries[id - page.first_event];
                 visit(id, page.start_time + summary.time_offset, summary);
             }
-        });
+        }
+    }
 }
 
 // ---- Comparing two branches ----

@@ -82,7 +82,7 @@ std::string EntriesText(const View& view, raft::Index first, raft::Index last,
 // Returns whether the receiver of `arrow` advances its commitIndex on its arrival.
 bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
     if (arrow.fate != MessageArrow::Fate::kDelivered) return false;
-    const sim::IndexedPath path(view.app_state.history, view.app_state.history.branch());
+    const sim::SummaryReader path(view.app_state.history);
     bool advances = false;
     path.Each(path.LastEventUntil(arrow.ends_at - 1) + 1, path.LastEventUntil(arrow.ends_at),
               [&](sim::EventId /*id*/, Micros /*at*/, const sim::EventSummary& event) {
@@ -337,7 +337,6 @@ class Diagram {
 
     // Draws partitions as red lines below the lane, for diagrams that may omit the lost messages.
     void DrawCuts() {
-        const sim::History& history = view_.app_state.history;
         std::map<std::size_t, Micros> cut_start_times;
         const auto draw = [&](std::size_t lane, Micros from, Micros to) {
             const float y = Y(lane) + HalfBand() + theme_.spacing.tight;
@@ -348,7 +347,7 @@ class Diagram {
             const std::array middle{Vec2{(left + right) / 2, y + theme_.font_size.tiny * 0.7F}};
             Write(middle, view_.Say(_("link cut")), LabelStyle());
         };
-        sim::IndexedPath(history, history.branch())
+        sim::SummaryReader(view_.app_state.history)
             .Each(
                 1, view_.cluster.last_event(),
                 [&](EventId, Micros at, const sim::EventSummary& event_summary) {

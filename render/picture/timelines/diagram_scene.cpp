@@ -21,19 +21,23 @@ using raft::sim::EventId;
 using raft::sim::EventSummary;
 using raft::sim::Micros;
 using raft::sim::SummaryKind;
+using raft::sim::SummaryReader;
 
 // How many events before the end are searched for steps, and after it for arrivals.
 constexpr EventId kSearchedEventCount = 10'000;
 constexpr float kLabeledHopWidthMin = 24;  // In unscaled pixels; see `HopOf`.
 
 // Returns the messages that end at `start` or later and were sent until `end`, in the order sent.
-std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::IndexedPath& path,
-                                       Micros start, Micros end) {
+std::vector<MessageArrow> ArrowsWithin(const View& view, const SummaryReader& path, Micros start,
+                                       Micros end) {
     using enum MessageArrow::Fate;
     std::vector<MessageArrow> arrows;
+    const EventId last =
+        std::min(path.LastEventUntil(end) + kSearchedEventCount, view.cluster.last_event());
     const auto add = [&](EventId send_event_id, Micros ends_at, MessageArrow::Fate fate) {
+        if (send_event_id > last || last - send_event_id > SummaryReader::kReach) return;
         const auto [sent_at, send] = path.Find(send_event_id);
-        if (send == nullptr || send->kind != SummaryKind::kSent || sent_at > end ||
+        if (!send || send->kind != SummaryKind::kSent || sent_at > end ||
             !view.cluster.Has(raft::NodeId{send->server_number}) ||
             !view.cluster.Has(raft::NodeId{send->peer_number}) ||
             send->server_number == send->peer_number)
@@ -48,8 +52,6 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
         arrows.push_back({send_event_id, from, to, sent_at, ends_at, type, nullptr, fate, is_reply,
                           has_flag && !is_reply, has_flag && is_reply});
     };
-    const EventId last =
-        std::min(path.LastEventUntil(end) + kSearchedEventCount, view.cluster.last_event());
     path.Each(path.LastEventUntil(start - 1) + 1, last,
               [&](EventId id, Micros at, const EventSummary& event) {
                   if (event.kind == SummaryKind::kSent || event.send_distance == 0 || at < start)
@@ -66,21 +68,20 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
 }
 
 // Returns the event that sent the request which the event `id` replies to, or 0 if it is unknown.
-EventId RequestAnsweredBy(const raft::sim::IndexedPath& path, EventId id) {
-    const EventSummary* event = path.Find(id).summary;
+EventId RequestAnsweredBy(const SummaryReader& path, EventId id) {
+    std::optional<EventSummary> event = path.Find(id).summary;
     // The cause of a duplicate is the sending of its original.
-    while (event != nullptr && event->kind == SummaryKind::kSent && event->cause_distance != 0) {
+    while (event && event->kind == SummaryKind::kSent && event->cause_distance != 0) {
         id -= event->send_distance != 0 ? event->send_distance : event->cause_distance;
         event = path.Find(id).summary;
     }
-    const bool is_delivery = event != nullptr && event->kind == SummaryKind::kDelivered;
+    const bool is_delivery = event && event->kind == SummaryKind::kDelivered;
     return is_delivery ? id - event->send_distance : 0;
 }
 
 // Sets `is_heartbeat` on the replies to heartbeats, and clears it on rejected probes. The replies
 // in an imported trace stay unpaired, because their causes are only inferred.
-void PairReplies(const raft::sim::IndexedPath& path, bool is_imported,
-                 std::vector<MessageArrow>& arrows) {
+void PairReplies(const SummaryReader& path, bool is_imported, std::vector<MessageArrow>& arrows) {
     for (MessageArrow& reply : arrows) {
         if (reply.type != raft::MessageType::kAppendEntriesReply) continue;
         const EventId id = is_imported ? 0 : RequestAnsweredBy(path, reply.send_event_id);
@@ -88,7 +89,7 @@ void PairReplies(const raft::sim::IndexedPath& path, bool is_imported,
             const auto probe =
                 std::ranges::lower_bound(arrows, id, {}, &MessageArrow::send_event_id);
             if (probe->send_event_id == id) probe->is_heartbeat = false;
-        } else if (const EventSummary* const request = path.Find(id).summary) {
+        } else if (const std::optional<EventSummary> request = path.Find(id).summary) {
             reply.is_heartbeat = (request->detail & EventSummary::kHeartbeatOrRejection) != 0;
         } else {
             reply.is_unpaired = true;
@@ -152,7 +153,7 @@ Micros RecallClients(const View& view, TimeInterval range, DiagramScene& scene) 
 }
 
 // Adds the leaders' commits at the times that `scene` shows.
-void AddCommitMarks(const View& view, const raft::sim::IndexedPath& path, DiagramScene& scene) {
+void AddCommitMarks(const View& view, const SummaryReader& path, DiagramScene& scene) {
     const EventId last = std::min(path.LastEventUntil(scene.end_time), view.cluster.last_event());
     for (const auto& [start, end] : scene.axis.intervals()) {
         path.Each(path.LastEventUntil(start - 1) + 1, std::min(path.LastEventUntil(end), last),
@@ -278,8 +279,7 @@ class IntervalChooser {
 
     // A heartbeat from which a follower learns of a commit is not idle time.
     void AddCommits() {
-        const raft::sim::History& history = view_.app_state.history;
-        const raft::sim::IndexedPath path(history, history.branch());
+        const SummaryReader path(view_.app_state.history);
         const EventId last = std::min(path.LastEventUntil(end_), view_.cluster.last_event());
         path.Each(path.LastEventUntil(start_ - 1) + 1, last,
                   [&](EventId /*id*/, Micros at, const EventSummary& event) {
@@ -434,8 +434,7 @@ std::vector<std::string> LaneNames(const View& view) {
 DiagramScene DiagramSceneOf(const View& view, float left, float right) {
     constexpr std::size_t kArrowsMax = 400;  // More would be unreadable.
     constexpr Micros kLengthWithoutMessages = 300 * raft::sim::kSecond;
-    const raft::sim::History& history = view.app_state.history;
-    const raft::sim::IndexedPath path(history, history.branch());
+    const SummaryReader path(view.app_state.history);
     const std::optional<TimeRange>& range = view.style.time_range;
     const Micros end = range ? range->end : view.cluster.now();
     // An imported trace may have too few messages to be divided into steps.

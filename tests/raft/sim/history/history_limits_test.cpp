@@ -114,7 +114,8 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
     const HistoryLimits limits{.events_per_checkpoint = 1024,
                                .max_checkpoints = 12,
                                .max_summaries = 60'000,
-                               .protected_summary_pages = 4};
+                               .protected_summary_pages = 4,
+                               .max_reloaded_pages = 4};
     History history(Cluster(), limits);
     REQUIRE(history.Do(Load{.commands_per_second = 300}).ok());
     std::vector<Seen> seen;
@@ -144,6 +145,16 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
     }
     CHECK(history.summary_count() <=
           limits.max_summaries + (limits.protected_summary_pages + 1) * EventIndex::kEventsPerPage);
+}
+
+TEST_CASE("history limits: back skips the dropped pages that lack what it looks for") {
+    History history(
+        Cluster(),
+        {.max_summaries = 0, .protected_summary_pages = 1, .max_back_command_work = 40'000});
+    Do(history, {"run until leader", "load 500/s", "run 10s"});
+    REQUIRE(history.cluster().last_event() > 80'000);
+    CHECK(Try(history, "back term").ok());
+    CHECK(history.now() < kSecond);
 }
 
 TEST_CASE("history limits: a discarded future is not used to replay its replacement") {

@@ -356,7 +356,8 @@ TEST_CASE("time travel: replayed events equal the originals, and the index agree
     EventIndex copy = event_index;
     copy.DropSummaries(0);
     CHECK(!copy.Find(event_index.pages()[0].first_event + 77).has_value());
-    copy.RestoreSummaries(0, lived, {});
+    SendEventMap in_flight;
+    copy.RestoreSummaries(0, lived, in_flight);
     const auto after = copy.Find(event_index.pages()[0].first_event + 77);
     REQUIRE(before.has_value());
     REQUIRE(after.has_value());

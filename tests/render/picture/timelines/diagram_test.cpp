@@ -266,4 +266,23 @@ TEST_CASE("diagram: labels keep apart, also under load") {
     }
 }
 
+TEST_CASE("diagram: the messages of the past do not depend on whether summaries were dropped") {
+    const auto arrows_with = [](raft::sim::HistoryLimits limits) {
+        HeadlessScreen screen;
+        screen.history = raft::sim::History(raft::sim::Cluster(), limits);
+        screen.Play("run until leader\nload 500/s\nrun 5s");
+        std::vector<std::array<raft::Micros, 3>> arrows;
+        const auto add = [&](const DiagramScene& scene) {
+            CHECK(!scene.arrows.empty());
+            for (const MessageArrow& arrow : scene.arrows)
+                arrows.push_back({arrow.sent_at, arrow.ends_at, arrow.is_heartbeat});
+        };
+        add(FigureSceneOf(screen, {0, 1500 * kMillisecond, /*has_explicit_start=*/true}));
+        screen.Play("goto 3s");
+        add(SceneOf(screen));
+        return arrows;
+    };
+    CHECK(arrows_with({.max_summaries = 0, .protected_summary_pages = 1}) == arrows_with({}));
+}
+
 }  // namespace render::views::diagram_test
