@@ -74,8 +74,10 @@ void RecentEvents::Add(const std::vector<Event>& events) {
             message->fate == MessageFate::kLost || message->fate == MessageFate::kDropped;
         if (lost) lost_messages_.push_back({*message, event.at, event.id});
     }
-    Limit(major_events_, kMaxMajorEvents);
-    Limit(minor_events_, kMaxMinorEvents);
+    // Keeping a whole run saves replaying it. Of a longer run, views need only the latest events.
+    const std::size_t divisor = last_event_id_ > kMaxMajorEvents + kMaxMinorEvents ? 4 : 1;
+    Limit(major_events_, kMaxMajorEvents / divisor);
+    Limit(minor_events_, kMaxMinorEvents / divisor);
     Limit(lost_messages_, kMaxLostMessages);
 }
 

@@ -101,10 +101,10 @@ struct HistoryCursor {
 struct HistoryLimits {
     EventId events_per_checkpoint = 8192;  // Plus as many again for every 2 MB of a checkpoint.
     std::size_t max_checkpoints = 256;
-    std::size_t max_checkpoint_bytes = std::size_t{1} << 26;  // Unshared memory of all checkpoints.
-    std::size_t max_summaries = std::size_t{1} << 22;         // Event summaries in all branches.
+    std::size_t max_checkpoint_bytes = std::size_t{3} << 23;  // Unshared memory of all checkpoints.
+    std::size_t max_summaries = std::size_t{1} << 18;         // Event summaries in all branches.
     // The current branch's last pages always keep their summaries.
-    std::size_t protected_summary_pages = 64;
+    std::size_t protected_summary_pages = 16;
     // So do the pages that were regenerated last, or a view could need a replay in every frame.
     std::size_t max_reloaded_pages = 512;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
