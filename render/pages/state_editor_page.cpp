@@ -895,9 +895,6 @@ class StateEditorPage {
             {.note = _("Run with no-op entries and fast backoff. If off, the servers follow "
                        "Figure 2 of the paper.")});
         if (!view_.cluster.is_draw_only()) AddLoadButton(form);
-        form.Note(
-            _("To ask a question about this state, run or show it, then choose \"Add a "
-              "caption, note or question\" in the menu."));
         form.EndFold();
     }
 
