@@ -48,6 +48,7 @@ raftarium_library(raft_sim
     cluster/server_stages.cpp
     cluster/servers.cpp
     cluster/simulation.cpp
+    commands/wait.cpp
     history/branches.cpp
     history/event_index.cpp
     history/history.cpp

@@ -9,6 +9,7 @@
 
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/time_commands.h"
+#include "raft/sim/commands/wait.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"

@@ -588,7 +588,6 @@ static void LoseWaitingChange(Simulation& sim, const Node& leader, EventId elect
 void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event,
                              EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
-        sim.role_change_count += 1;
         server.timer_moved_ = true;
         if (role->to == Role::kLeader) {
             server.cause_events.became_leader = id;
@@ -601,10 +600,7 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         }
         sim.stall_detector.WatchRole(sim, server, *role, id);
     } else if (std::holds_alternative<CommitAdvanced>(event)) {
-        sim.commit_count += 1;
         server.cause_events.commit_advanced = id;
-    } else if (std::holds_alternative<TermChanged>(event)) {
-        sim.term_change_count += 1;
     } else if (std::holds_alternative<ProposalJudged>(event)) {
         server.cause_events.proposal = id;
     } else if (const auto* log = std::get_if<LogChanged>(&event)) {

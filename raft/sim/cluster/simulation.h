@@ -163,11 +163,7 @@ struct Simulation {
     std::vector<DecisionRecord> decision_records;
     StallDetector stall_detector{};
     RoundTracker rounds;
-    // Occurrence counts, for stepping to the next occurrence.
-    std::uint64_t delivered_count = 0;
-    std::uint64_t role_change_count = 0;
-    std::uint64_t commit_count = 0;
-    std::uint64_t term_change_count = 0;
+    std::uint64_t delivered_count = 0;  // Of messages between servers.
     std::uint64_t save_count = 0;  // Calls of `SaveState`, by which a command's work is estimated.
     std::vector<GivenServer> given_servers{};  // Cleared when anything but a crash happens.
     // The servers' snapshots when the run began. They are assumed to be right.

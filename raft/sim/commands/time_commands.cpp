@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/commands/wait.h"
 #include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/types/print.h"
@@ -27,6 +28,25 @@ Status RollBackOnFailure(Simulation& sim, Simulation saved_state) {
     saved_state.scheduled_commands = std::move(remaining);
     sim.RollBackTo(std::move(saved_state));
     sim.Settle();
+    return status;
+}
+
+// Carries out `step` or `run until`, or else leaves `sim` as it was.
+Status WaitOrRollBack(Simulation& sim, const Command& command) {
+    RAFT_RETURN_IF_ERROR(Wait::Check(command, sim));
+    Simulation saved_state = sim.SaveState();
+    const bool was_recording = std::exchange(sim.record_events, true);
+    const std::size_t event_count = sim.events.size();
+    Wait wait(command, sim);
+    Status status;
+    while (status.ok() && sim.scheduled_error.ok() && !wait.IsOver(sim)) {
+        if (!was_recording) sim.events.resize(event_count);
+        status = wait.Advance(sim, sim);
+    }
+    if (!was_recording) sim.events.resize(event_count);
+    sim.record_events = was_recording;
+    if (!sim.scheduled_error.ok()) return RollBackOnFailure(sim, std::move(saved_state));
+    if (!status.ok()) sim.RollBackTo(std::move(saved_state));
     return status;
 }
 
@@ -65,71 +85,13 @@ Status RunFor::Do(Simulation& sim) const {
 }
 
 Status RunUntilHolds::Do(Simulation& sim) const {
-    RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
-    if (timeout > kMaxDuration) return DurationTooLong();
-    const Micros deadline = sim.now + timeout;
-    const bool was_recording = std::exchange(sim.record_events, true);
-    const std::size_t events_before = sim.events.size();
-    ConditionWatch watch(condition, sim.last_event);
-    Simulation saved_state = sim.SaveState();
-    bool holds = watch.Holds(sim);
-    while (!holds && sim.scheduled_error.ok()) {
-        const auto due = sim.NextDue();
-        if (!due.has_value() || *due > deadline) break;
-        sim.StepEvent();
-        holds = watch.Holds(sim);
-    }
-    saved_state.record_events = was_recording;
-    sim.record_events = was_recording;
-    if (!was_recording) sim.events.resize(events_before);
-    if (!sim.scheduled_error.ok()) return RollBackOnFailure(sim, std::move(saved_state));
-    if (holds) return Status::Ok();
-
-    Status status = ConditionTimeoutError(watch, timeout, sim);
-    sim.RollBackTo(std::move(saved_state));
-    return status;
+    return WaitOrRollBack(sim, Command::Borrowed(*this));
 }
 
 // ---- step ----
 
 static Arguments StepArguments(StepOnce& step) {
     return {Required(step.unit, kStepUnitArg), Optional(step.count, kCountArg)};
-}
-
-static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
-    if (unit == StepUnit::kBookmark) {
-        return Refused(_("this cluster has no history, so it has no bookmarks"));
-    }
-    const auto occurrences = [&]() -> std::uint64_t {
-        switch (unit) {
-            case StepUnit::kMessage:
-                return sim.delivered_count;
-            case StepUnit::kRole:
-                return sim.role_change_count;
-            case StepUnit::kCommit:
-                return sim.commit_count;
-            case StepUnit::kTerm:
-                return sim.term_change_count;
-            case StepUnit::kViolation:
-                return sim.safety_monitor.violation_count() + sim.stall_detector.count();
-            default:
-                return 0;
-        }
-    };
-    const std::uint64_t old_count = occurrences();
-    for (std::uint32_t event_count = 0; event_count < kStepsPerCommandMax; ++event_count) {
-        const auto due = sim.NextDue();
-        if (!due.has_value()) return NothingDue(event_count > 0);
-        if (*due > deadline) break;
-        if (unit == StepUnit::kStage) {
-            sim.StepStage();
-            return Status::Ok();
-        }
-        sim.StepEvent();
-        if (unit == StepUnit::kEvent || occurrences() != old_count) return Status::Ok();
-        if (!sim.scheduled_error.ok()) return Status::Ok();
-    }
-    return NotReached(kStepsPerCommandMax);
 }
 
 constexpr CommandSpec kStepCommand{
@@ -143,16 +105,9 @@ constexpr CommandSpec kStepCommand{
 };
 
 Status StepOnce::Do(Simulation& sim) const {
-    if (count > kStepsPerCommandMax) return TooManySteps(kStepsPerCommandMax);
-    Simulation saved_state = sim.SaveState();
-    for (std::uint32_t i = 0; i < count; ++i) {
-        Status status = StepToNext(sim, unit, sim.now + kMaxDuration);
-        if (status.ok()) status = sim.TakeFailure();
-        if (status.ok()) continue;
-        sim.scheduled_error = std::move(status);
-        return RollBackOnFailure(sim, std::move(saved_state));
-    }
-    return Status::Ok();
+    if (unit == StepUnit::kBookmark)
+        return Refused(_("this cluster has no history, so it has no bookmarks"));
+    return WaitOrRollBack(sim, Command::Borrowed(*this));
 }
 
 // ---- at ----

@@ -269,10 +269,6 @@ static EventId ShowOnServer(Simulation& sim, const Observation& observation, Eve
                               observation.vote.has_value(),
                               observation.commit_index || observation.last_applied,
                               !target.up()};
-    sim.role_change_count +=
-        state && *state <= ObservedServerState::kLeader && target.up() ? 1U : 0U;
-    sim.term_change_count += state == ObservedServerState::kLeader && target.up() ? 1U : 0U;
-    sim.commit_count += !state && observation.commit_index ? 1U : 0U;
     target.SetObservedState(state, new_state);
     std::optional<Index>& last_applied =
         sim.imported_trace->servers[Number(observation.server) - 1].last_applied;

@@ -11,6 +11,7 @@
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/time_commands.h"
 #include "raft/sim/commands/trace_commands.h"
+#include "raft/sim/commands/wait.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/command_table.h"
@@ -192,40 +193,36 @@ bool TakesTime(const Command& command) {
 
 History::IncrementalRun History::Begin(const Command& command) {
     failure_ = Status::Ok();
-    const auto refuse = [](Status status) {
+    const auto finish = [](Status status) {
         return IncrementalRun{.advance = [status = std::move(status)](History& history, EventId) {
             return history.FinishWith(status);
         }};
     };
     if (Status status = cluster().simulation().CheckPermitted(command); !status.ok())
-        return refuse(status);
+        return finish(status);
     if (command.unresolved() != nullptr) {
         Command named = command;
         const Status status = NameLeader(cluster().simulation(), named);
-        return status.ok() ? Begin(named) : refuse(status);
+        return status.ok() ? Begin(named) : finish(status);
     }
     if (const auto* run = command.As<RunFor>()) {
-        return run->duration > kMaxDuration ? refuse(DurationTooLong())
+        return run->duration > kMaxDuration ? finish(DurationTooLong())
                                             : BeginRunToTime(now() + run->duration);
     }
-    if (const auto* until = command.As<RunUntilHolds>()) {
-        if (Status status = current_.cluster.CheckServersExist(until->condition); !status.ok())
-            return refuse(status);
-        return until->timeout > kMaxDuration ? refuse(DurationTooLong())
-                                             : BeginRunUntilHolds(*until);
-    }
-    if (const auto* step = command.As<StepOnce>()) {
-        return step->count > kStepsPerCommandMax ? refuse(TooManySteps(kStepsPerCommandMax))
-                                                 : BeginSteps(*step);
+    if (command.Is<RunUntilHolds, StepOnce>()) {
+        const Status status = Wait::Check(command, cluster().simulation());
+        if (!status.ok()) return finish(status);
+        return Wait::IsNeededFor(command) ? BeginWait(command)
+                                          : finish(StepToBookmark(command.As<StepOnce>()->count));
     }
     const Position end = branches_[current_.branch].end_position;
     const Micros at = command.As<GoTo>()->at;
-    if (at > end.at + kMaxDuration) return refuse(DurationTooLong());
+    if (at > end.at + kMaxDuration) return finish(DurationTooLong());
     if (at <= end.at) {
         SeekToTime(at);
-        return {.advance = [](History&, EventId) { return true; }};
+        return finish(Status::Ok());
     }
-    if (cluster().is_draw_only()) return refuse(Refused(kDrawingCannotRun));
+    if (cluster().is_draw_only()) return finish(Refused(kDrawingCannotRun));
     IncrementalRun incremental = BeginRunToTime(at);
     Go({current_.branch, end});
     return incremental;
@@ -254,86 +251,34 @@ History::IncrementalRun History::BeginRunToTime(Micros t) {
             }};
 }
 
-History::IncrementalRun History::BeginRunUntilHolds(const RunUntilHolds& command) {
+History::IncrementalRun History::BeginWait(const Command& command) {
     const auto rollback_mark = std::make_shared<const Mark>(SaveState());
-    const auto advance = [rollback_mark, deadline = now() + command.timeout,
-                          within = command.timeout,
-                          watch = ConditionWatch(command.condition, current_.cluster.last_event())](
+    const auto advance = [rollback_mark, wait = Wait(command, cluster().simulation())](
                              History& history, EventId last_event) mutable {
-        while (!watch.Holds(history.cluster().simulation())) {
+        while (!wait.IsOver(history.cluster().simulation())) {
             if (history.cluster().last_event() >= last_event) return false;
-            const auto due = history.NextDue();
-            if (!due.has_value() || *due > deadline) {
-                Status status =
-                    ConditionTimeoutError(watch, within, history.cluster().simulation());
-                history.RollBackTo(*rollback_mark);
-                return history.FinishWith(std::move(status));
-            }
-            history.StepEvent();
-            if (Status status = history.RollBackOnFailure(*rollback_mark); !status.ok())
-                return history.FinishWith(status);
+            Status status = wait.Advance(history, history.cluster().simulation());
+            if (Status failure = history.RollBackOnFailure(*rollback_mark); !failure.ok())
+                return history.FinishWith(std::move(failure));
+            if (status.ok()) continue;
+            history.RollBackTo(*rollback_mark);
+            return history.FinishWith(std::move(status));
         }
         return true;
     };
     return {rollback_mark, advance};
 }
 
-History::IncrementalRun History::BeginSteps(const StepOnce& command) {
-    const auto rollback_mark = std::make_shared<const Mark>(SaveState());
-    const Steps initial{
-        .unit = command.unit, .remaining = command.count, .deadline = now() + kMaxDuration};
-    return {rollback_mark,
-            [rollback_mark, steps = initial](History& history, EventId last_event) mutable {
-                while (steps.remaining > 0) {
-                    if (history.cluster().last_event() >= last_event) return false;
-                    if (Status status = history.StepTowards(steps); !status.ok()) {
-                        history.RollBackTo(*rollback_mark);
-                        return history.FinishWith(std::move(status));
-                    }
-                    if (Status status = history.RollBackOnFailure(*rollback_mark); !status.ok()) {
-                        return history.FinishWith(std::move(status));
-                    }
-                }
-                return true;
-            }};
-}
-
-Status History::StepTowards(Steps& steps) {
-    if (steps.unit == StepUnit::kBookmark) {
-        steps.remaining -= 1;
-        return StepToBookmark();
-    }
-    if (steps.steps_searched == kStepsPerCommandMax) return NotReached(kStepsPerCommandMax);
-    const auto due = NextDue();
-    if (!due.has_value()) return NothingDue(steps.steps_searched > 0);
-    if (*due > steps.deadline) return NotReached(kStepsPerCommandMax);
-    const EventId previous_event = current_.cluster.last_event();
-    steps.steps_searched += 1;
-    if (steps.unit == StepUnit::kStage) {
-        StepStage();
-    } else {
-        StepEvent();
-    }
-    const std::vector<Event>& events = current_.cluster.events();
-    bool found = steps.unit == StepUnit::kStage || steps.unit == StepUnit::kEvent;
-    for (auto event = events.rbegin(); event != events.rend() && event->id > previous_event;
-         ++event) {
-        found = found || IsStep(*event, steps.unit);
-    }
-    if (found) {
-        steps = {
-            .unit = steps.unit, .remaining = steps.remaining - 1, .deadline = now() + kMaxDuration};
-    }
-    return Status::Ok();
-}
-
-Status History::StepToBookmark() {
+Status History::StepToBookmark(std::uint32_t count) {
+    Position target = position();
     for (const BranchId ancestor : PathTo(current_.branch)) {
         for (const Bookmark& bookmark : branches_[ancestor].bookmarks) {
-            const bool is_ahead = bookmark.position > position() &&
+            const bool is_ahead = bookmark.position > target &&
                                   bookmark.position <= EndPositionOn(ancestor, current_.branch);
             if (!is_ahead) continue;
-            Go({current_.branch, bookmark.position});
+            target = bookmark.position;
+            if (--count > 0) continue;
+            Go({current_.branch, target});
             return Status::Ok();
         }
     }

@@ -31,9 +31,7 @@ struct PruneBranch;
 struct Redo;
 struct RemoveBookmark;
 struct RenameBranch;
-struct RunUntilHolds;
 struct SetBookmark;
-struct StepOnce;
 struct SwitchBranch;
 struct Undo;
 
@@ -407,18 +405,9 @@ class History {
     // Returns nullopt if there is no such event, or once `total_work()` exceeds
     // `back_work_deadline_`.
     [[nodiscard]] std::optional<EventId> LastOf(StepUnit unit, EventId last_event);
-    // The remainder of a command such as `step 5 commit`.
-    struct Steps {
-        StepUnit unit{};
-        std::uint32_t remaining = 0;
-        std::uint32_t steps_searched = 0;  // Steps taken in search of the next occurrence.
-        Micros deadline = 0;               // The time by which it must occur.
-    };
-    Status StepTowards(Steps& steps);
-    Status StepToBookmark();
+    Status StepToBookmark(std::uint32_t count);
     [[nodiscard]] IncrementalRun BeginRunToTime(Micros t);
-    [[nodiscard]] IncrementalRun BeginRunUntilHolds(const RunUntilHolds& command);
-    [[nodiscard]] IncrementalRun BeginSteps(const StepOnce& command);
+    [[nodiscard]] IncrementalRun BeginWait(const Command& command);  // See wait.h.
     Status DoAtOnce(const IncrementalRun& incremental);
     // Stores `status` for `TakeFailure` and returns true.
     bool FinishWith(Status status);

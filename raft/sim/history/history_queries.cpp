@@ -11,27 +11,6 @@ namespace raft::sim {
 
 // ---- Step units ----
 
-bool IsStep(const Event& event, StepUnit unit) {
-    if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
-        return unit == StepUnit::kMessage && message->fate == MessageFate::kDelivered;
-    }
-    if (std::holds_alternative<ViolationEvent>(event.body) ||
-        std::holds_alternative<StallEvent>(event.body)) {
-        return unit == StepUnit::kViolation;
-    }
-    if (std::holds_alternative<ObservedEvent>(event.body)) {
-        const EventSummary summary = SummarizeEvent(event, event.at, 0);
-        if (summary.kind == SummaryKind::kCommit) return unit == StepUnit::kCommit;
-        return summary.kind == SummaryKind::kRole &&
-               (unit == StepUnit::kRole || (unit == StepUnit::kTerm && summary.peer_number != 0));
-    }
-    const auto* node_event = std::get_if<raft::NodeEvent>(&event.body);
-    if (node_event == nullptr) return false;
-    if (unit == StepUnit::kRole) return std::holds_alternative<RoleChanged>(*node_event);
-    if (unit == StepUnit::kCommit) return std::holds_alternative<CommitAdvanced>(*node_event);
-    return unit == StepUnit::kTerm && std::holds_alternative<TermChanged>(*node_event);
-}
-
 // ---- Cause chains ----
 
 namespace {

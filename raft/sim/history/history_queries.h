@@ -13,11 +13,6 @@ namespace raft::sim {
 
 class TokenReader;
 
-// ---- Step units ----
-
-// Whether `event` counts as one step of `unit`. Always false for event, stage and bookmark.
-[[nodiscard]] bool IsStep(const Event& event, StepUnit unit);
-
 // ---- Cause chains ----
 //
 // A chain follows the causes that the simulation recorded. For example, an election leads back

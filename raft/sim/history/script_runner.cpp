@@ -19,12 +19,10 @@ namespace raft::sim {
 
 namespace {
 
-using Unit = StepUnit;
-
 // Whether the command moves the cursor by a jump, which discards unread events.
 bool JumpsInHistory(const Command& command) {
     if (const auto* step = command.As<StepOnce>()) {
-        return step->unit == Unit::kBookmark;
+        return step->unit == StepUnit::kBookmark;
     }
     return KindOf(command) == CommandKind::kHistory && EffectOf(command) == CommandEffect::kJump;
 }
@@ -122,22 +120,15 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
     State& state = CurrentBranchState(history).state;
     if (const auto* run = line.command.As<RunFor>()) {
         state.wait = history.now() + run->duration;
-    } else if (const auto* until = line.command.As<RunUntilHolds>()) {
-        if (const auto status = history.cluster().CheckServersExist(until->condition);
-            !status.ok()) {
+    } else if (Wait::IsNeededFor(line.command)) {
+        const Simulation& sim = history.cluster().simulation();
+        if (const Status status = Wait::Check(line.command, sim); !status.ok())
             return Fail(history, line, status.error());
-        }
-        state.wait = Until{.watch = {until->condition, history.cluster().last_event()},
-                           .deadline = history.now() + until->timeout,
-                           .timeout = until->timeout};
+        state.wait = Wait(line.command, sim);
     } else if (const auto seek = SeekTarget(line.command, history)) {
         history.Go({history.branch(), history.branches()[history.branch()].end_position});
         MoveScriptToCursor(history);
         state.wait = Seek{*seek};
-    } else if (JumpsInHistory(line.command)) {  // NOLINT(bugprone-branch-clone): precedes StepOnce.
-        DoLine(history, line);
-    } else if (const auto* step = line.command.As<StepOnce>()) {
-        state.wait = Steps{step->unit, step->count, history.position().step_count};
     } else if (line.command.Is<PauseHere>()) {
         CurrentBranchState(history).pause_positions.push_back(history.position());
     } else {
@@ -215,7 +206,7 @@ const Task* ScriptRunner::TaskThatEnds(const State& state) {
 
 std::optional<Micros> ScriptRunner::Deadline(const State& state) {
     if (const auto* end = std::get_if<Micros>(&state.wait)) return *end;
-    if (const auto* until = std::get_if<Until>(&state.wait)) return until->deadline;
+    if (const auto* wait = std::get_if<Wait>(&state.wait)) return wait->timeout_at();
     return std::nullopt;
 }
 
@@ -262,13 +253,15 @@ std::optional<ScriptRunner::Stop> ScriptRunner::StepInLine(History& history) {
     State& state = CurrentBranchState(history).state;
     const auto due = history.NextDue();
     const auto deadline = Deadline(state);
-    if (!due || (deadline && *deadline < *due) || is_seeking(history))
-        return ContinueLine(history, deadline.value_or(history.now()));
-    if (auto* steps = std::get_if<Steps>(&state.wait)) {
-        if (!history.PassToNextAction()) CountOneStep(history, *steps);
-    } else if (!history.PassToNextAction()) {
-        history.StepEvent();
-        if (auto* until = std::get_if<Until>(&state.wait)) until->held_between_events = false;
+    if (is_seeking(history)) return ContinueLine(history, history.now());
+    if (!due || (deadline && *deadline < *due))
+        return ContinueLine(history, deadline.value_or(Wait::kNoTimeLimit));
+    if (!history.PassToNextAction()) {
+        if (!std::holds_alternative<Wait>(state.wait)) {
+            history.StepEvent();
+        } else if (!AdvanceWait(history, Wait::kNoTimeLimit)) {
+            state.wait = std::monostate{};
+        }
     }
     MoveScriptToCursor(history);
     if (const auto status = history.TakeFailure(); !status.ok())
@@ -277,20 +270,17 @@ std::optional<ScriptRunner::Stop> ScriptRunner::StepInLine(History& history) {
 }
 
 bool ScriptRunner::EndLineIfDone(const History& history) {
-    Wait& wait = CurrentBranchState(history).state.wait;
-    auto* const until = std::get_if<Until>(&wait);
-    const auto* const steps = std::get_if<Steps>(&wait);
-    const bool is_done = until != nullptr ? !until->held_between_events &&
-                                                until->watch.Holds(history.cluster().simulation())
-                                          : steps != nullptr && steps->remaining == 0;
-    if (is_done) wait = std::monostate{};
+    LineWait& line_wait = CurrentBranchState(history).state.wait;
+    Wait* const wait = std::get_if<Wait>(&line_wait);
+    const bool is_done = wait != nullptr && wait->IsOver(history.cluster().simulation());
+    if (is_done) line_wait = std::monostate{};
     return is_done;
 }
 
 // ---- Advancing time for the current line ----
 
 bool ScriptRunner::WaitForLine(History& history, Micros limit) {
-    const Wait& wait = CurrentBranchState(history).state.wait;
+    const LineWait& wait = CurrentBranchState(history).state.wait;
     if (const auto* end = std::get_if<Micros>(&wait)) {
         // While paused, leave the events due at the current time for the next step.
         if (*end > limit && limit <= history.now()) return false;
@@ -301,64 +291,20 @@ bool ScriptRunner::WaitForLine(History& history, Micros limit) {
         return history.RunTowards(seek->target_time,
                                   history.cluster().last_event() + kEventsPerSlice);
     }
-    if (std::holds_alternative<Steps>(wait)) return WaitForSteps(history, limit);
-    return WaitForCondition(history, limit);
-}
-
-bool ScriptRunner::WaitForCondition(History& history, Micros limit) {
-    State& state = CurrentBranchState(history).state;
-    auto& until = std::get<Until>(state.wait);
-    const Micros end = std::min(until.deadline, limit);
-    while (until.held_between_events || !until.watch.Holds(history.cluster().simulation())) {
-        if (until.deadline > limit && limit <= history.now()) return false;
-        const auto due = history.NextDue();
-        if (due && *due <= end) {
-            if (!history.StepEvent()) return true;  // `Advance` reports the history's failure.
-            until.held_between_events = false;
-            continue;
-        }
-        history.RunUntil(end);
-        // A stall is detected between events, and its event may be cleared before the next call.
-        until.held_between_events = until.watch.Holds(history.cluster().simulation());
-        if (until.deadline > limit) return false;
-        if (until.held_between_events) return true;  // It came true exactly at the deadline.
-        const Status status =
-            ConditionTimeoutError(until.watch, until.timeout, history.cluster().simulation());
-        Fail(history, state.current_line(), status.error());
-        return true;
+    const Micros timeout_at = std::get<Wait>(wait).timeout_at().value_or(Wait::kNoTimeLimit);
+    while (!EndLineIfDone(history)) {
+        if (timeout_at > limit && limit <= history.now()) return false;
+        if (!AdvanceWait(history, limit)) break;
     }
     return true;
 }
 
-bool ScriptRunner::CountOneStep(History& history, Steps& steps) {
-    const EventId previous_event = history.cluster().last_event();
-    const bool stepped = steps.unit == Unit::kStage ? history.StepStage() : history.StepEvent();
-    if (!stepped) return false;
-    const bool every_step_counts = steps.unit == Unit::kEvent || steps.unit == Unit::kStage;
-    const auto& events = history.cluster().events();
-    const bool found = std::any_of(events.rbegin(), events.rend(), [&](const Event& event) {
-        return event.id > previous_event && IsStep(event, steps.unit);
-    });
-    if (every_step_counts || found) steps.remaining -= 1;
-    return true;
-}
-
-bool ScriptRunner::WaitForSteps(History& history, Micros limit) {
+bool ScriptRunner::AdvanceWait(History& history, Micros limit) {
     State& state = CurrentBranchState(history).state;
-    auto& steps = std::get<Steps>(state.wait);
-    while (steps.remaining > 0) {
-        const auto due = history.NextDue();
-        if (due && *due > limit) {
-            history.RunUntil(limit);
-            return false;
-        }
-        if (due && limit <= history.now()) return false;
-        if (CountOneStep(history, steps)) continue;
-        if (due) return true;  // `Advance` reports the history's failure.
-        Fail(history, state.current_line(), _("no more events are scheduled"));
-        return true;
-    }
-    return true;
+    const Status status =
+        std::get<Wait>(state.wait).Advance(history, history.cluster().simulation(), limit);
+    if (!status.ok()) Fail(history, state.current_line(), status.error());
+    return status.ok();
 }
 
 // ---- The script's position ----
@@ -473,14 +419,8 @@ ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Position& posit
                              [&](const SavedState& saved) { return saved.position <= position; });
     if (after == saved_states.begin()) return {};
     State state = (after - 1)->state;
-    if (auto* steps = std::get_if<Steps>(&state.wait)) {
-        // Progress is known only for event steps; for other units the line counts as finished.
-        const std::uint64_t steps_done = position.step_count - steps->start_step;
-        const bool has_steps_left =
-            steps->unit == StepUnit::kEvent && steps_done < steps->remaining;
-        steps->remaining -= has_steps_left ? static_cast<std::uint32_t>(steps_done) : 0;
-        if (!has_steps_left) state.wait = std::monostate{};
-    }
+    if (auto* wait = std::get_if<Wait>(&state.wait); wait != nullptr && !wait->SkipTo(position))
+        state.wait = std::monostate{};
     return state;
 }
 

@@ -16,8 +16,8 @@
 #include <variant>
 #include <vector>
 
+#include "raft/sim/commands/wait.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {
@@ -113,29 +113,17 @@ class ScriptRunner {
     [[nodiscard]] HistoryCursor ScriptCursor(const History& history) const;
 
   private:
-    // `Wait` is what the current line waits for: nothing, a time, a condition, steps or a seek.
-    struct Until {
-        ConditionWatch watch;
-        Micros deadline = 0;
-        Micros timeout = 0;
-        // It became true between two events; the next event ends the wait.
-        bool held_between_events = false;
-    };
-    struct Steps {
-        StepUnit unit{};
-        std::uint32_t remaining = 0;
-        std::uint64_t start_step = 0;  // `Position::step_count` when the line began.
-    };
     struct Seek {
         Micros target_time = 0;
     };
-    using Wait = std::variant<std::monostate, Micros, Until, Steps, Seek>;
+    // What the current line waits for: nothing, a time, a condition or steps, or a seek.
+    using LineWait = std::variant<std::monostate, Micros, Wait, Seek>;
 
     // The execution state of a script.
     struct State {
         std::shared_ptr<const Script> script{};
         std::size_t next_line_index = 0;  // Index of the line after the current one.
-        Wait wait{};
+        LineWait wait{};
         bool jump_announced = false;  // `kAboutToJump` has been returned for the next line.
         bool ignore_failures = false;
 
@@ -186,13 +174,11 @@ class ScriptRunner {
     // Ends the current line if its condition holds or its steps are done. Returns whether it has.
     bool EndLineIfDone(const History& history);
 
-    // Return true when the line is done or has failed (see `problem_`), false if `limit` came
+    // Returns true when the line is done or has failed (see `problem_`), false if `limit` came
     // first.
     bool WaitForLine(History& history, Micros limit);
-    bool WaitForCondition(History& history, Micros limit);
-    bool WaitForSteps(History& history, Micros limit);
-    // Takes one step and counts it against `steps` if it matches. Returns false if nothing is due.
-    static bool CountOneStep(History& history, Steps& steps);
+    // Calls `Wait::Advance` for the current line. Returns false if that has failed.
+    bool AdvanceWait(History& history, Micros limit);
     void Begin(History& history, const Script::Line& line);
     // Executes a line that does not wait, following it if it changes the branch.
     void DoLine(History& history, const Script::Line& line);

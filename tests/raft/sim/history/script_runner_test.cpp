@@ -85,7 +85,7 @@ TEST_CASE("script runner: a failure reports its line and the actual state") {
           "line 1: \"S1 term 9\" did not become true within 50ms: S1 is in term 0");
     CHECK(ProblemOf("at 5ms restart S1\nrun 10ms\n") ==
           "line 2: \"at 5ms restart S1\": S1 is running; crash it first");
-    CHECK(ProblemOf("set clock manual\nstep\n") == "line 2: no more events are scheduled");
+    CHECK(ProblemOf("set clock manual\nstep\n") == "line 2: no event is scheduled");
     CHECK(ProblemOf("run 10ms\n").empty());
 }
 
@@ -133,6 +133,37 @@ TEST_CASE("script runner: a move runs one event or one script line, whichever is
     REQUIRE(runner.StepOne(history));
     CHECK(history.cluster().network().size() == before - 2);
     CHECK(history.now() == 11 * kMillisecond);
+}
+
+TEST_CASE("script runner: step and run until end as they do in a cluster and in a history") {
+    const std::vector<std::string> setups{"run until leader", "set clock manual", "load 10/s"};
+    for (const std::string& setup : setups) {
+        for (const std::string line :
+             {"step", "step 40", "step stage 7", "step message 3", "step role 2", "step commit",
+              "step term 9", "step violation", "run until commit 2", "run until leader for 2s",
+              "run until leader for 1s within 1s", "run until term 9 within 3s"}) {
+            CAPTURE(setup);
+            CAPTURE(line);
+            Cluster cluster;
+            Do(cluster, {setup});
+            const std::string error = ErrorFrom(cluster, line);
+
+            History history = HistoryFrom({setup});
+            CHECK(Try(history, line).error().english() == error);
+            CHECK(history.cluster().position() == cluster.position());
+
+            History scripted;
+            ScriptRunner runner(std::get<Script>(ParseScript(setup + "\n" + line)));
+            while (!runner.finished(scripted)) {
+                runner.RunSlice(scripted);
+                scripted.ClearEvents();
+            }
+            const std::string problem = runner.problem() ? runner.problem()->message.english() : "";
+            CHECK(problem == (error.empty() ? "" : "line 2: " + error));
+            // A script that fails stays where it is, instead of being rolled back.
+            CHECK((!error.empty() || scripted.cluster().position() == cluster.position()));
+        }
+    }
 }
 
 }  // namespace raft::sim::script_runner_test
