@@ -180,7 +180,7 @@ const Notice* NoticeInCaption(const View& view) {
     return notice.text.empty() || is_hidden ? nullptr : &notice;
 }
 
-// Of the bad notices, only a violation is about an event.
+// Returns whether the caption shows a violation. Unlike an error, that has the time of an event.
 bool TellsViolation(const View& view) {
     return CaptionIsError(view) && view.app_state.notice.at.has_value();
 }

@@ -114,11 +114,12 @@ void Document::Advance(Micros elapsed) {
     milestone_line_.Update(feed_.milestones().past(), feed_.hidden_commands(), elapsed);
 }
 
-// Whether random faults are running, and no property has been violated since they began.
+// Whether random faults are running, and no property has been violated since they began or a rule
+// was changed.
 static bool HasSurvivedRandomFaults(const raft::sim::Cluster& cluster) {
     const raft::sim::Simulation& sim = cluster.simulation();
     return cluster.runs_random_faults() &&
-           sim.safety_monitor.violation_count() == sim.fault_generator.violation_count_at_start;
+           sim.safety_monitor.violation_count() == sim.fault_generator.earlier_violation_count;
 }
 
 bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {

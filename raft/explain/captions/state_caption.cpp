@@ -334,7 +334,7 @@ LocalizedText DescribeLostWrites(const Cluster& cluster) {
     }
     if (names.empty()) return {};
     if (names.size() > kNamedMax) {
-        return FormatText(_("Acknowledged writes are lost, from {first} to {last}."),
+        return FormatText(_("Acknowledged writes are lost, among them {first} and {last}."),
                           {{"first", names.front()}, {"last", names.back()}});
     }
     return FormatText(names.size() == 1 ? _("The acknowledged write {writes} is lost.")

@@ -508,9 +508,9 @@ std::vector<RequestInTransit> Clients::held_requests() const {
 
 // ---- Replies ----
 
-// See `Clients::GenerateWrite`.
-static bool FollowsOnlyRedirect(const Simulation& sim, const Request& request,
-                                const Reply& rejection) {
+// Of the requests that are not retried, only a write of random faults follows a redirect, once.
+static bool MayFollowRedirect(const Simulation& sim, const Request& request,
+                              const Reply& rejection) {
     return request.is_generated_load && request.redirect_count == 0 && rejection.leader_hint &&
            sim.servers.Has(*rejection.leader_hint);
 }
@@ -521,7 +521,7 @@ void Clients::OnReply(Simulation& sim, const Reply& reply) {
     switch (reply.status) {
         case RequestStatus::kRefused:
             if (request->attempt_count != reply.origin.attempt_number) return;
-            if (request->is_single_attempt && !FollowsOnlyRedirect(sim, *request, reply))
+            if (request->is_single_attempt && !MayFollowRedirect(sim, *request, reply))
                 return FinishRequest(sim, *request, reply);
             request->was_rejected = true;
             return OnRejected(sim, *request, reply);
@@ -680,17 +680,23 @@ RequestId Clients::GenerateWrite(Simulation& sim, Operation operation, RequestId
     return id;
 }
 
-void Clients::GiveUpGeneratedWrites(Simulation& sim, Micros created_by) {
-    const auto is_overdue = [&](const Request& request) {
-        return request.waiting() && request.is_generated_load && request.is_single_attempt &&
-               request.created_at <= created_by;
+bool Clients::GiveUpGeneratedWrites(Simulation& sim, Micros created_by) {
+    const auto is_waiting = [](const Request& request) {
+        return request.waiting() && request.is_generated_load && request.is_single_attempt;
     };
     // Finishing a request may discard others, so each search starts over.
     while (pending_load_count_ > 0) {
-        const auto overdue = std::ranges::find_if(requests_, is_overdue);
-        if (overdue == requests_.end()) return;
-        FinishWithoutReply(sim, *overdue);
+        const auto oldest = std::ranges::find_if(requests_, is_waiting);
+        if (oldest == requests_.end()) break;
+        if (oldest->created_at > created_by) return true;
+        // The client closes its connection, or else held messages would pile up.
+        for (Slot slot = 0; slot < messages_.slots().size(); ++slot) {
+            if (messages_[slot].id != 0 && messages_[slot].content.request_id == oldest->id)
+                TakeMessage(sim, slot);
+        }
+        FinishWithoutReply(sim, *oldest);
     }
+    return false;
 }
 
 // ---- Commands ----

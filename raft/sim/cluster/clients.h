@@ -264,13 +264,14 @@ class Clients {
 
     // ---- The client of random faults ----
     // Sends a write as C1, which follows one redirect and is never resent, so that it takes effect
-    // at most once. `previous_id` is the preceding such write, or 0 in the user's first one. Unless
+    // at most once. `previous_id` is the preceding such write, or 0 if there is none. Unless
     // that has succeeded, the client tries another server. If it was rejected, and so had no
     // effect, its operation takes the place of `operation`.
     RequestId GenerateWrite(Simulation& sim, Operation operation, RequestId previous_id,
                             EventId cause);
     // Ends those of these writes that have waited since `created_by`, with an unknown result.
-    void GiveUpGeneratedWrites(Simulation& sim, Micros created_by);
+    // Returns whether others are still waiting.
+    bool GiveUpGeneratedWrites(Simulation& sim, Micros created_by);
 
     // ---- Faults of messages ----
     void DropMessage(Simulation& sim, Slot slot);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <vector>
 
 #include "raft/sim/cluster/network.h"
@@ -22,14 +21,6 @@ struct FaultGenerator {
         kLeaderInMinority,
         kCrashMajority,
     };
-    // What the generator has broken, and so has to repair.
-    struct Fault {
-        std::vector<NodeId> crashed_servers{};
-        // Without those that the user has cut again, and has thereby taken over.
-        std::vector<Network::Direction> cut_links{};
-        EventId last_event = 0;  // A later crash of one of these servers is the user's.
-    };
-
     bool is_on = false;
     // How often it was turned on. It is the `argument` of its queue items.
     std::uint64_t generation = 0;
@@ -37,12 +28,16 @@ struct FaultGenerator {
     // this layer does not know.
     void (*on_due)(Simulation& sim, QueueItem::Kind kind) = nullptr;
     EventId cause = 0;  // The command that turned it on.
-    std::uint64_t violation_count_at_start = 0;
-    bool has_enabled_snapshots = false;
+    // As of when it was turned on, or a rule was last changed.
+    std::uint64_t earlier_violation_count = 0;
+    bool has_enabled_snapshots = false;  // And no other command has set that option since.
 
     Rng rng{};
     std::vector<Kind> planned_kinds{};  // The next one is last.
-    std::optional<Fault> fault{};
+    bool is_in_fault = false;           // A repair is due next.
+    // What it has to repair. Another command that acts on one of these takes it off the list.
+    std::vector<NodeId> crashed_servers{};
+    std::vector<Network::Direction> cut_links{};
     Micros repaired_at = 0;  // Or when it was turned on, if that was later.
     std::uint64_t acknowledged_count_at_repair = 0;
 

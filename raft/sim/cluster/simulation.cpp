@@ -179,6 +179,7 @@ bool Simulation::IsStale(const QueueItem& item) const {
             return std::none_of(scheduled_commands.begin(), scheduled_commands.end(),
                                 [&](const ScheduledCommand& s) { return s.id == item.argument; });
         case QueueItem::Kind::kRandomWrite:
+            return fault_generator.generation != item.argument;
         case QueueItem::Kind::kRandomFault:
             return !fault_generator.is_on || fault_generator.generation != item.argument;
         default:

@@ -27,8 +27,7 @@ Status ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
 
 void CutDirection(Simulation& sim, NodeId from, NodeId to) {
     // Random faults must not heal a link that this command needs to be cut.
-    if (auto& fault = sim.fault_generator.fault)
-        std::erase(fault->cut_links, Network::Direction{from, to});
+    std::erase(sim.fault_generator.cut_links, Network::Direction{from, to});
     if (from == to || !sim.network.Cut(from, to)) return;
     sim.stall_detector.WatchFault(sim, sim.servers[from]);
     sim.stall_detector.WatchFault(sim, sim.servers[to]);
@@ -107,6 +106,9 @@ constexpr CommandSpec kCrashCommand{
 };
 
 Status Crash::Do(Simulation& sim) const {
+    // If random faults were first, the server now stays down until the user restarts it.
+    if (!stage && !torn && std::erase(sim.fault_generator.crashed_servers, server) > 0)
+        return Status::Ok();
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (stage.has_value()) {
@@ -156,6 +158,7 @@ Status Restart::Do(Simulation& sim) const {
     if (target.up()) {
         return Refused(About(server, _("{server} is running; crash it first")));
     }
+    std::erase(sim.fault_generator.crashed_servers, server);
     sim.servers.RestartNow(sim, target);
     return Status::Ok();
 }
@@ -564,6 +567,7 @@ Status Wipe::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
+    std::erase(sim.fault_generator.crashed_servers, server);  // A restart would be unsafe.
     return Status::Ok();
 }
 

@@ -390,10 +390,17 @@ static Status CreateServers(Simulation& sim, NodeId last, std::optional<NodeId> 
     const auto size_of = [&](std::size_t side) { return std::ranges::count(sides, side); };
     const std::size_t side =
         leader ? sides[Number(*leader) - 1] : std::ranges::max(sides, {}, size_of);
+    const NodeId companion{
+        static_cast<std::uint32_t>(std::ranges::find(sides, side) - sides.begin()) + 1};
     for (std::uint32_t created = first; created <= Number(last); ++created) {
         for (std::uint32_t other = 1; other < first; ++other) {
+            if (sides[other - 1] == side) continue;
             const Cut link{NodeId{created}, NodeId{other}};
-            if (sides[other - 1] != side) RAFT_RETURN_IF_ERROR(link.Do(sim));
+            RAFT_RETURN_IF_ERROR(link.Do(sim));
+            // Random faults heal their partition, including the links that it gains here.
+            std::vector<Network::Direction>& generated = sim.fault_generator.cut_links;
+            if (std::ranges::count(generated, Network::Direction{companion, link.to}) > 0)
+                generated.insert(generated.end(), {{link.from, link.to}, {link.to, link.from}});
         }
     }
     return Status::Ok();
@@ -504,6 +511,7 @@ Status SetBug::Do(Simulation& sim) const {
     sim.options.server_by_bug.at(static_cast<std::size_t>(bug)) =
         static_cast<std::uint8_t>(enabled ? Number(server.value_or(NodeId{})) : 0);
     sim.servers.SetNodeOptions(sim);
+    sim.fault_generator.earlier_violation_count = sim.safety_monitor.violation_count();
     return Status::Ok();
 }
 

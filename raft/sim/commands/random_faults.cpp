@@ -115,18 +115,18 @@ void InjectFault(Simulation& sim) {
     const std::vector<NodeId> voters = VotersFromLeader(sim);
     // A new partition would replace the user's, so a server crashes instead.
     const bool can_cut = voters.size() > 1 && sim.network.cut_links().empty();
-    FaultGenerator::Fault fault;
     if (kind == FaultKind::kIsolate && can_cut) {
         DoGenerated(sim, Isolate{generator.rng.Pick(voters)});
     } else if (kind == FaultKind::kLeaderInMinority && can_cut) {
         DoGenerated(sim, MinorityPartition(sim, voters));
     } else {
-        fault.crashed_servers = ChooseVictims(sim, kind, voters);
-        for (const NodeId id : fault.crashed_servers) DoGenerated(sim, Crash{id});
+        for (const NodeId id : ChooseVictims(sim, kind, voters)) {
+            DoGenerated(sim, Crash{id});
+            generator.crashed_servers.push_back(id);
+        }
     }
-    if (can_cut) fault.cut_links = sim.network.cut_links();
-    fault.last_event = sim.last_event;
-    generator.fault = std::move(fault);
+    if (can_cut) generator.cut_links = sim.network.cut_links();
+    generator.is_in_fault = true;
 }
 
 void HealOwnLinks(Simulation& sim, std::vector<Network::Direction> links) {
@@ -142,14 +142,12 @@ void HealOwnLinks(Simulation& sim, std::vector<Network::Direction> links) {
 }
 
 void RepairFault(Simulation& sim) {
-    const auto fault = std::exchange(sim.fault_generator.fault, std::nullopt);
-    if (!fault) return;
-    for (const NodeId id : fault->crashed_servers) {
-        const Server& server = sim.servers[id];
-        if (!server.up() && server.cause_events.crash_or_pause <= fault->last_event)
-            DoGenerated(sim, Restart{id});
+    FaultGenerator& generator = sim.fault_generator;
+    for (const NodeId id : std::exchange(generator.crashed_servers, {})) {
+        if (!sim.servers[id].up()) DoGenerated(sim, Restart{id});
     }
-    HealOwnLinks(sim, fault->cut_links);
+    HealOwnLinks(sim, std::exchange(generator.cut_links, {}));
+    generator.is_in_fault = false;
 }
 
 void BeginRecovery(Simulation& sim) {
@@ -160,7 +158,7 @@ void BeginRecovery(Simulation& sim) {
 
 void OnFaultDue(Simulation& sim) {
     const FaultGenerator& generator = sim.fault_generator;
-    if (generator.fault) {
+    if (generator.is_in_fault) {
         RepairFault(sim);
         return BeginRecovery(sim);
     }
@@ -179,11 +177,15 @@ void OnFaultDue(Simulation& sim) {
 
 void OnWriteDue(Simulation& sim) {
     FaultGenerator& generator = sim.fault_generator;
-    sim.clients.GiveUpGeneratedWrites(sim, sim.now - LongestPatience(sim));
-    sim.durability_monitor.BeginWait(sim.now);
-    generator.last_write_id =
-        sim.clients.GenerateWrite(sim, NextWriteOfX(sim), generator.last_write_id, generator.cause);
-    ScheduleGenerator(sim, QueueItem::Kind::kRandomWrite, WriteInterval(sim));
+    const bool is_waiting = sim.clients.GiveUpGeneratedWrites(sim, sim.now - LongestPatience(sim));
+    if (generator.is_on) {
+        sim.durability_monitor.BeginWait(sim.now);
+        generator.last_write_id = sim.clients.GenerateWrite(
+            sim, NextWriteOfX(sim), generator.last_write_id, generator.cause);
+    }
+    // After the end, only the last writes remain to be given up.
+    if (generator.is_on || is_waiting)
+        ScheduleGenerator(sim, QueueItem::Kind::kRandomWrite, WriteInterval(sim));
 }
 
 void OnGeneratorDue(Simulation& sim, QueueItem::Kind kind) {
@@ -198,11 +200,12 @@ void OnGeneratorDue(Simulation& sim, QueueItem::Kind kind) {
 
 void StartGenerator(Simulation& sim) {
     FaultGenerator& generator = sim.fault_generator;
+    sim.Begin();  // The seed can no longer change.
     if (generator.generation == 0) generator.rng = Rng(SeedOf(sim.seed, RngStream::kFaults));
     generator.generation += 1;
     generator.on_due = OnGeneratorDue;
     generator.cause = sim.command_event;
-    generator.violation_count_at_start = sim.safety_monitor.violation_count();
+    generator.earlier_violation_count = sim.safety_monitor.violation_count();
     generator.last_write_id = 0;
     // Without snapshots, every restart would apply the whole log again.
     generator.has_enabled_snapshots = sim.options.snapshot_threshold == 0;
@@ -253,9 +256,7 @@ Status RandomFaults::Do(Simulation& sim) const {
 
 ClusterOptions ChosenOptions(const Simulation& sim) {
     ClusterOptions options = sim.options;
-    if (sim.fault_generator.has_enabled_snapshots &&
-        options.snapshot_threshold == kGeneratedSnapshotThreshold)
-        options.snapshot_threshold = 0;
+    if (sim.fault_generator.has_enabled_snapshots) options.snapshot_threshold = 0;
     return options;
 }
 

@@ -381,6 +381,7 @@ Status SetOption::Do(Simulation& sim) const {
         if (new_options.apply_mode == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
+    if (name == OptionName::kSnapshotEvery) sim.fault_generator.has_enabled_snapshots = false;
     if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     if (name == OptionName::kFsync) {
         for (const Server& server : sim.servers)

@@ -154,7 +154,7 @@ class EventIndex {
     [[nodiscard]] const std::vector<Acknowledgment>& acknowledgments() const {
         return acknowledgments_;
     }
-    // The first command that turns random faults on or off; 0 if there is none.
+    // The first command that starts or stops random faults; 0 if there is none.
     [[nodiscard]] EventId random_faults_event() const { return random_faults_event_; }
     // The index of the page that holds event `id`. REQUIRES: first_event() <= id <= last_event().
     [[nodiscard]] std::size_t PageOf(EventId id) const;

@@ -100,7 +100,7 @@ struct HistoryLimits {
     EventId events_per_checkpoint = 8192;  // Plus as many again for every 2 MB of a checkpoint.
     std::size_t max_checkpoints = 256;
     std::size_t max_checkpoint_bytes = std::size_t{3} << 23;  // Unshared memory of all checkpoints.
-    std::size_t max_summaries = std::size_t{1} << 18;         // Event summaries in all branches.
+    std::size_t max_summaries = std::size_t{1} << 18;         // In all branches, except for these:
     // The current branch's last pages always keep their summaries.
     std::size_t protected_summary_pages = 16;
     // So do the pages that were regenerated last, or a view could need a replay in every frame.

@@ -42,6 +42,7 @@ void DurabilityMonitor::OnElected(const Servers& servers, NodeId leader) {
     if (term < latest_term_) return;
     latest_leader_ = leader;
     latest_term_ = term;
+    last_inherited_index_ = servers[leader].node().log().last_index();
     Compare(servers, 0);
     if (acknowledged_count_ > recent_writes_.size() && recent_writes_.front().is_lost)
         may_have_lost_more_ = true;
@@ -52,9 +53,13 @@ void DurabilityMonitor::Compare(const Servers& servers, std::size_t first) {
     const Node& leader = servers[latest_leader_].node();
     if (leader.role() != Role::kLeader || leader.current_term() != latest_term_) return;
     for (Write& write : std::span(recent_writes_).subspan(first)) {
-        // A snapshot does not tell which entries it has replaced, so the earlier finding stays.
-        if (write.entry_id.index > leader.log().base().index)
+        const auto [term, index] = write.entry_id;
+        // A snapshot does not tell which entries it has replaced, except for the leader's own.
+        if (index > leader.log().base().index) {
             write.is_lost = !HasWrite(leader.log(), write);
+        } else if (index > last_inherited_index_) {
+            write.is_lost = term != latest_term_;
+        }
     }
 }
 

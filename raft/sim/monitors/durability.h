@@ -37,7 +37,9 @@ class DurabilityMonitor {
     [[nodiscard]] std::uint64_t acknowledged_count() const { return acknowledged_count_; }
     [[nodiscard]] std::uint64_t lost_count() const;
     // Whether `lost_count` may be too low, because a loss has reached back to forgotten writes.
-    [[nodiscard]] bool may_have_lost_more() const { return may_have_lost_more_; }
+    [[nodiscard]] bool may_have_lost_more() const {
+        return may_have_lost_more_ && lost_count() > 0;
+    }
     // In the order of their acknowledgments.
     [[nodiscard]] const std::vector<Write>& recent_writes() const { return recent_writes_; }
     // Includes the wait that is in progress at `now`.
@@ -53,7 +55,8 @@ class DurabilityMonitor {
     std::uint64_t forgotten_lost_count_ = 0;
     bool may_have_lost_more_ = false;
     NodeId latest_leader_{};
-    Term latest_term_ = 0;  // In which `latest_leader_` was elected.
+    Term latest_term_ = 0;            // In which `latest_leader_` was elected,
+    Index last_inherited_index_ = 0;  // and where its log ended then.
     std::optional<Micros> waiting_since_{};
     Micros longest_wait_ = 0;  // Of those that have ended.
 };

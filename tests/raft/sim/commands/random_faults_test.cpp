@@ -144,6 +144,17 @@ TEST_CASE("random faults: a loss beyond the remembered writes is only a lower bo
     CHECK(MonitorOf(cluster).acknowledged_count() == 300);
     CHECK(MonitorOf(cluster).lost_count() >= DurabilityMonitor::kRecentWritesMax / 2);
     CHECK(MonitorOf(cluster).may_have_lost_more());
+    DoAll(cluster, "crash S3; timeout S2; run until S2 leader");
+    CHECK_FALSE(MonitorOf(cluster).may_have_lost_more());
+}
+
+TEST_CASE("random faults: a write is lost although the new leader has compacted its index") {
+    Cluster cluster;
+    DoAll(cluster, "break small-quorum; timeout S1; run until leader; run 50ms");
+    DoAll(cluster, "partition {S1 S2} {S3 S4 S5}; timeout S3; run until S3 leader; put x 1 to S3");
+    DoAll(cluster, "run 50ms; snapshot S3; put y 2 to S1; run 50ms");
+    CHECK(MonitorOf(cluster).acknowledged_count() == 2);
+    CHECK(MonitorOf(cluster).lost_count() == 1);
 }
 
 TEST_CASE("random faults: every kind occurs, and a fault waits for an acknowledged write") {
@@ -173,7 +184,7 @@ TEST_CASE("random faults: every kind occurs, and a fault waits for an acknowledg
 TEST_CASE("random faults: without any progress, the next fault comes after ten timeouts") {
     Cluster cluster;
     DoAll(cluster, "crash S1; crash S2; crash S3; random-faults");
-    StepUntil(cluster, [&] { return cluster.simulation().fault_generator.fault.has_value(); });
+    StepUntil(cluster, [&] { return cluster.simulation().fault_generator.is_in_fault; });
     CHECK(cluster.now() == 3 * kSecond);
     CHECK(MonitorOf(cluster).LongestWait(cluster.now()) == 3 * kSecond);
     DoAll(cluster, "random-faults off; run 5s");
@@ -189,11 +200,12 @@ TEST_CASE("random faults: the user's own faults last, whenever they were made") 
         cluster.RunUntil(random.In(0, 5 * kSecond));
         const NodeId id{static_cast<std::uint32_t>(random.In(1, 5))};
         const std::string name = PrintServer(id);
-        const std::string fault = random.Pick(
-            std::vector<std::string>{"crash " + name, "pause " + name, "isolate " + name,
-                                     "cut S1 -> S2", "partition {S1 S3} {S2 S4 S5}"});
+        const std::string fault = random.Pick(std::vector<std::string>{
+            "crash " + name, "pause " + name, "isolate " + name, "wipe " + name, "cut S1 -> S2",
+            "partition {S1 S3} {S2 S4 S5}"});
         CAPTURE(fault);
-        if (!cluster.server(id).up()) Do(cluster, {"restart " + name});
+        if (!cluster.server(id).up() && (fault.starts_with("pause") || random.OneIn(2)))
+            Do(cluster, {"restart " + name});
         Do(cluster, {fault});
         cluster.RunUntil(cluster.now() + random.In(0, 8 * kSecond));
         Do(cluster, {"random-faults off"});
@@ -205,6 +217,17 @@ TEST_CASE("random faults: the user's own faults last, whenever they were made") 
             REQUIRE(cluster.server(server.id()).up() == server.up());
             REQUIRE(cluster.server(server.id()).paused() == server.paused());
         }
+    }
+}
+
+TEST_CASE("random faults: a server that is added at any time is not left cut off") {
+    for (Micros at = 300 * kMillisecond; at < 5 * kSecond; at += 100 * kMillisecond) {
+        CAPTURE(at);
+        Cluster cluster({}, 10);
+        Do(cluster, {"random-faults"});
+        cluster.RunUntil(at);
+        DoAll(cluster, "add S6 when-ready; run 2s; random-faults off");
+        CHECK(IsHealthy(cluster));
     }
 }
 
@@ -237,9 +260,15 @@ TEST_CASE("random faults: the client counts from the last x, and no write is exe
 }
 
 TEST_CASE("random faults: unanswered writes do not pile up") {
-    Cluster cluster({1});
-    DoAll(cluster, "run until leader; cut S1 -> C1; random-faults; run 60s");
-    CHECK(std::ranges::count_if(cluster.requests(), &Request::waiting) <= 31);
+    for (const std::string fault : {"cut S1 -> C1", "set requests manual"}) {
+        CAPTURE(fault);
+        Cluster cluster({1});
+        DoAll(cluster, "run until leader; " + fault + "; random-faults; run 60s");
+        CHECK(std::ranges::count_if(cluster.requests(), &Request::waiting) <= 31);
+        CHECK(cluster.simulation().clients.in_transit_count() <= 31);
+        DoAll(cluster, "random-faults off; run 4s");
+        CHECK(std::ranges::none_of(cluster.requests(), &Request::waiting));
+    }
 }
 
 TEST_CASE("random faults: snapshots are on only meanwhile, unless the user has chosen them") {
@@ -251,7 +280,8 @@ TEST_CASE("random faults: snapshots are on only meanwhile, unless the user has c
     Do(cluster, {"random-faults off"});
     CHECK(cluster.options() == ClusterOptions{});
     CHECK(ErrorFrom(cluster, "random-faults off") == "random faults are not running");
-    DoAll(cluster, "set snapshot-every 50; random-faults; random-faults off");
+    DoAll(cluster, "random-faults; set snapshot-every 50; random-faults off");
+    DoAll(cluster, "random-faults; random-faults off");
     CHECK(cluster.options().snapshot_threshold == 50);
 }
 
