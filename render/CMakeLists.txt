@@ -10,6 +10,7 @@ raftarium_library(render_views
     state/intent.cpp
     state/layout.cpp
     state/picture_style.cpp
+    state/picture_view.cpp
     state/ui_state.cpp
     state/view.cpp
     picture/parts/annotations.cpp

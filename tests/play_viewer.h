@@ -129,9 +129,9 @@ class PlayViewer {
         Note(second_lines_, views::DetailText(view));
 
         render::ImguiCanvas metrics(*ImGui::GetForegroundDrawList(), imgui_.fonts());
-        const views::RingScene scene =
-            views::RingSceneOf(view, metrics, ui_.layout.main_view,
-                               [&](const views::RingSpec&) { return views::LastRingLayout(ui_); });
+        const views::RingScene scene = views::RingSceneOf(
+            view, metrics, ui_.layout.main_view,
+            [&](const views::RingSpec&) { return views::LastRingLayout(ui_.script_view_state); });
         const auto earlier_places = std::exchange(message_places_, {});
         for (const views::SceneMessage& message : scene.messages) {
             if (!message.is_in_flight) continue;

@@ -527,7 +527,7 @@ Result<bool> WriteSummary(session::Run& run, const views::UiState& ui, const Ren
     if (!summary.warning.empty()) ReportError(summary.warning, options.language);
     views::ExportRequest request{.options = options, .moments = summary.moments};
     request.options.figure = summary.options;
-    request.options.selection = ui.selected_target;
+    request.options.selection = ui.picture.selected_target;
     if (!WritesScript(options))
         return WriteFigure(exports::DrawRequestedFigure(run, ui, request), run, options, pending);
 
@@ -653,7 +653,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     }
 
     views::UiState ui = exports::UiStateFor(options, run.script());
-    ui.selected_target = *selection;
+    ui.picture.selected_target = *selection;
     if (!options.page && !options.screenshot_time)
         ui.why_not_goal =
             raft::course::GoalAt(run.script().script, run.script().script.lines.size());

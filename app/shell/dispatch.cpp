@@ -51,8 +51,8 @@ struct Dispatcher {
         workspace.Apply(intent);
         // The click that chose the server of an action is undone with it.
         if (undo_stack().redo_count() > redo_count &&
-            IsDirectedAt(undo_stack().last_undone(), ui.selected_target))
-            ui.selected_target = {};
+            IsDirectedAt(undo_stack().last_undone(), ui.picture.selected_target))
+            ui.picture.selected_target = {};
         if (std::holds_alternative<views::Restart>(intent)) {
             // The user's tab stays, instead of the one that the script opens with.
             const views::ViewKind tab = ui.dock_view;

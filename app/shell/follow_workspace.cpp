@@ -54,12 +54,12 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     const Run& run = workspace.saved_run();
     // The first script was opened by default, and the selection is then the caller's.
     if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
-        ui.selected_target = {};
+        ui.picture.selected_target = {};
         ui.why_event_id.reset();
         ui.Close(views::Dialog::kBrowse);
     }
     ui.recorded_answer_count = run.lesson().lesson_runner().answers().size();
-    ui.session_view_state = {};
+    ui.script_view_state = {};
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();
     const bool uses_student_names = run.script().use_student_names;

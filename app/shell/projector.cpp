@@ -30,10 +30,10 @@ float SlideScale(const views::UiState& ui, render::Vec2 size) {
 // The views' private state may be large, so it is set aside while `ui` is copied.
 views::UiState CopyWithoutViewState(views::UiState& ui) {
     views::ViewStateStore view_state = std::exchange(ui.view_state, {});
-    views::ViewStateStore session_view_state = std::exchange(ui.session_view_state, {});
+    views::ViewStateStore script_view_state = std::exchange(ui.script_view_state, {});
     views::UiState copy = ui;
     ui.view_state = std::move(view_state);
-    ui.session_view_state = std::move(session_view_state);
+    ui.script_view_state = std::move(script_view_state);
     return copy;
 }
 
@@ -81,15 +81,15 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.view_state = std::move(own.view_state);
     const bool is_same_document =
         std::exchange(document_id_, workspace.script_id()) == workspace.script_id();
-    ui_.session_view_state =
-        is_same_document ? std::move(own.session_view_state) : views::ViewStateStore();
+    ui_.script_view_state =
+        is_same_document ? std::move(own.script_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
     if (!IsPageProjected(lecturer_ui)) ui_.page = views::Page::kSession;
     views::CopyRulesPageState(lecturer_ui, ui_);
     std::erase_if(ui_.dialogs, [](views::Dialog open) { return open != views::Dialog::kQrCode; });
-    ui_.menu_target = ui_.hovered_target = {};
-    ui_.menu_popup_opened = false;
-    ui_.cut_drag.reset();
+    ui_.picture.menu_target = ui_.picture.hovered_target = {};
+    ui_.picture.menu_popup_opened = false;
+    ui_.picture.cut_drag.reset();
     ui_.keyboard_focus = {};
     ui_.toast_text.clear();
     DrawForAudience(workspace, ui_, lecturer_ui, gui_.fonts(), platform);

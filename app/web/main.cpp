@@ -511,7 +511,7 @@ EMSCRIPTEN_KEEPALIVE bool takes_tab(int backward) {
 // Whether Shift+Tab should leave the canvas, since nothing in it has the keyboard.
 EMSCRIPTEN_KEEPALIVE bool lacks_focus() {
     const render::views::UiState& ui = web_app->ui;
-    return ui.keyboard_focus.current() == 0 && ui.dialogs.empty() && !ui.menu_popup_opened;
+    return ui.keyboard_focus.current() == 0 && ui.dialogs.empty() && !ui.picture.menu_popup_opened;
 }
 
 // Returns the text cursor's x (`component` = 0), y (1) or height (2).
@@ -736,7 +736,7 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     web_app->ui.is_screen_blank = false;
     if (web_app->ui.page != Page::kSession) return false;
     web_app->ui.toast_text.clear();
-    web_app->ui.selected_target = {};
+    web_app->ui.picture.selected_target = {};
     // Discard the time since the last frame, which would cut the animation short.
     web_app->loop->Draw();
     web_app->loop->Wake();
@@ -749,7 +749,7 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
 // arrow keys, Space and Escape.
 EMSCRIPTEN_KEEPALIVE bool needs_keys() {
     const render::views::UiState& ui = web_app->ui;
-    return ImGui::GetIO().WantTextInput || ui.menu_popup_opened || ui.pointer_zoom > 1 ||
+    return ImGui::GetIO().WantTextInput || ui.picture.menu_popup_opened || ui.pointer_zoom > 1 ||
            !ui.dialogs.empty() || (ui.page != Page::kSession && ui.page != Page::kStart);
 }
 

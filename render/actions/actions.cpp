@@ -274,7 +274,7 @@ void RequestScreenshot(UiState& ui, bool is_copied) {
     for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
                               Dialog::kShareMenu, Dialog::kSpeedMenu})
         ui.Close(menu);
-    ui.menu_target = {};
+    ui.picture.menu_target = {};
     ui.captures_frame = true;
     ui.copies_captured_frame = is_copied;
 }
@@ -421,8 +421,12 @@ std::vector<ActionSpec> ViewActions() {
         all_slides,
         PresenterViewAction(),
         CaptionAction(),
-        Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
-               &UiState::logs_show_progress),
+        MakeAction(
+            _("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."), {},
+            [](const View& view) {
+                view.input.logs_show_progress = !view.input.logs_show_progress;
+            },
+            {}, [](const UiState& ui) { return ui.picture.logs_show_progress; }),
         Switch(_("Show disk and memory"),
                _("Show what each server has persisted, and what a crash would lose."),
                &UiState::show_disks),
@@ -782,7 +786,7 @@ bool EscapeReturns(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.InLesson() && (narration.has_left_page() || narration.is_scene)) return true;
     if (ui.in_present_mode) return !ui.origins.empty() && ui.origins.back().in_present_mode;
-    return ui.selected_target.kind == TargetKind::kNone && !ui.why_event_id;
+    return ui.picture.selected_target.kind == TargetKind::kNone && !ui.why_event_id;
 }
 
 struct RunVisibility {
@@ -800,8 +804,8 @@ void HandleEscape(const View& view) {
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
     const Narration& narration = view.app_state.narration;
     const bool can_return = view.app_state.origin_kind.has_value();
-    if (ui.cut_drag) {
-        ui.cut_drag.reset();
+    if (ui.picture.cut_drag) {
+        ui.picture.cut_drag.reset();
     } else if (ui.why_not_goal && (!can_return || ui.why_not_goal != narration.why_not_goal)) {
         ui.why_not_goal.reset();
     } else if (ui.pointer_zoom > 1) {
@@ -817,7 +821,7 @@ void HandleEscape(const View& view) {
         ui.slide.reset();
     } else if (!ui.toast_text.empty()) {
         ui.toast_text.clear();
-    } else if (ui.selected_target.kind != TargetKind::kNone) {
+    } else if (ui.picture.selected_target.kind != TargetKind::kNone) {
         view.PostIntent(Select{});
     } else if (ui.why_event_id) {
         ui.why_event_id.reset();
@@ -864,7 +868,7 @@ static bool HandleSlideKeys(const View& view) {
     std::string& toast = view.ui.toast_text;
     TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
     if (toast != typed.prompt) typed = {};
-    const bool takes_digits = view.ui.uses_single_key_shortcuts && !view.AsksForTarget();
+    const bool takes_digits = view.ui.uses_single_key_shortcuts && !view.subject.asks_for_target;
     for (int digit = 0; digit <= 9 && takes_digits; ++digit) {
         if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
         typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;
@@ -883,7 +887,7 @@ static bool HandleSlideKeys(const View& view) {
         number = typed.number;
     if (!number) return false;
     toast.clear();
-    view.ui.selected_target = {};
+    view.ui.picture.selected_target = {};
     if (*number <= narration.page_count) {
         view.PostIntent(GoToSlide{*number});
     } else {
@@ -960,7 +964,7 @@ void HandleKeys(const View& view) {
         if (EscapePressed()) view.PostIntent(ResolveDamagedFile{false});
         return;
     }
-    if (view.ui.menu_popup_opened) return;
+    if (view.ui.picture.menu_popup_opened) return;
     if (!IsModalOpen(view) && (HandleSlideKeys(view) || HandleNarrationKeys(view))) return;
     HandleActions(view);
     if (EscapePressed()) return HandleEscape(view);

@@ -27,9 +27,10 @@ constexpr MsgId kAllCrashed{_("All servers have crashed.")};
 // Without a selection, the server that a lesson has marked for an action counts as selected.
 const sim::Server* SelectedServer(const View& view) {
     const auto& action = view.app_state.narration.requested_action;
-    if (view.ui.selected_target.kind == TargetKind::kNone && action && !action->targets.empty())
+    if (view.ui.picture.selected_target.kind == TargetKind::kNone && action &&
+        !action->targets.empty())
         return ServerAt(view.cluster, action->targets.front());
-    return ServerAt(view.cluster, view.ui.selected_target);
+    return ServerAt(view.cluster, view.ui.picture.selected_target);
 }
 
 // A deposed leader believes so until it sees a higher term.
@@ -152,7 +153,7 @@ MsgId WhyNoCrash(const View& view) {
 
 void OpenClusterMenu(const View& view, MenuPage page) {
     view.ViewState<ClusterMenuRequest>().page = page;
-    view.ui.OpenMenu({TargetKind::kRing, 0, 0}, {});
+    view.ui.picture.OpenMenu({TargetKind::kRing, 0, 0}, {});
 }
 
 // Opens the Options dialog on `tab`, or closes it.
@@ -343,12 +344,14 @@ std::vector<ActionSpec> SelectionRows() {
         {.title = _("Drop the selected message"),
          .description = _("The network loses the message."),
          .handler =
-             [](const View& view) { view.Do(sim::Drop{{.id = view.ui.selected_target.id}}); },
+             [](const View& view) {
+                 view.Do(sim::Drop{{.id = view.ui.picture.selected_target.id}});
+             },
          .disabled_reason =
              [](const View& view) {
                  return Unless(
-                     FlightAt(view.cluster, view.ui.selected_target) != nullptr ||
-                         ClientMessageAt(view.cluster, view.ui.selected_target) != nullptr,
+                     FlightAt(view.cluster, view.ui.picture.selected_target) != nullptr ||
+                         ClientMessageAt(view.cluster, view.ui.picture.selected_target) != nullptr,
                      _("Select a message first."));
              }},
     };

@@ -152,7 +152,7 @@ void OutlineFocus(const View& view, const Rect& button) {
 std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& picked_servers) {
     if (view.ui.page != Page::kSession || !Shows(view.ui, ViewById("ring"))) return std::nullopt;
     const Theme& theme = view.theme;
-    const RingLayout& ring = LastRingLayout(view.ui);
+    const RingLayout& ring = LastRingLayout(view.ui.script_view_state);
     const ImRect menu = ImGui::GetCurrentWindow()->Rect();
     const Vec2 pointer = FromImgui(ImGui::GetMousePos());
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
@@ -222,7 +222,7 @@ void GoToMenuPage(const View& view, MenuState& state, MenuPage page) {
     state.focused_chip.reset();
     // The shortcut followed by Enter isolates the selected server, or else the leader.
     const std::size_t preset_row =
-        ServerAt(view.cluster, view.ui.selected_target) != nullptr ? 1 : 0;
+        ServerAt(view.cluster, view.ui.picture.selected_target) != nullptr ? 1 : 0;
     state.selected_row = page == MenuPage::kPartition ? preset_row : kNoRow;
     if (state.selected_row == kNoRow && view.ui.keyboard_focus.current() != 0)
         state.selected_row = 0;
@@ -394,7 +394,7 @@ bool HasSameValues(const sim::Command& command, const sim::Command& requested) {
 
 // Replaces the rows that would perform the page's action by one, at the top, with its own values.
 void PutRequestedRowFirst(const View& view, const Target& target, Menu& menu) {
-    const Narration::RequestedAction* const action = RequestedActionOf(view);
+    const Narration::RequestedAction* const action = view.subject.requested_action;
     if (action == nullptr) return;
     const sim::Command& requested = action->command;
     // The prompt has the values that no row has.
@@ -561,32 +561,32 @@ void DrawMenu(const View& view) {
     UiState& ui = view.ui;
     auto& state = view.ViewState<MenuState>();
     AbsorbRepeatedClick(state);
-    if (ui.menu_target.kind == TargetKind::kNone) {
-        ui.menu_popup_opened = false;
+    if (ui.picture.menu_target.kind == TargetKind::kNone) {
+        ui.picture.menu_popup_opened = false;
         return;
     }
     auto& request = view.ViewState<ClusterMenuRequest>();
-    if (!ui.menu_popup_opened) {
+    if (!ui.picture.menu_popup_opened) {
         state.initial_page = std::exchange(request.page, MenuPage::kMain);
         GoToMenuPage(view, state, state.initial_page);
         state.lesson_page = view.app_state.narration.page;
         ImGui::OpenPopup(kMenuId);
-        ui.menu_popup_opened = true;
+        ui.picture.menu_popup_opened = true;
         // Otherwise the message would arrive before the user has chosen.
         const bool message_is_moving =
-            ui.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
+            ui.picture.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
         if (message_is_moving && (!view.InLesson() || view.app_state.narration.has_left_page()))
             view.PostIntent(Pause{});
     }
     const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;
-    Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.menu_target)
-                               : MenuOf(view, ui.menu_target, state.place);
-    if (!view.InLesson() && !menu.rows.empty() && ui.menu_target.kind != TargetKind::kRing)
+    Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.picture.menu_target)
+                               : MenuOf(view, ui.picture.menu_target, state.place);
+    if (!view.InLesson() && !menu.rows.empty() && ui.picture.menu_target.kind != TargetKind::kRing)
         KeepFirstRows(state, menu);
     const Vec2 size = MenuSize(view, menu);
     if (menu.picker_server_count > 0)
-        ui.menu_position = AreaBesideCluster(view).Inset(view.theme.spacing.tight).min;
-    const Rect box = MenuBox(view, size, ui.menu_position);
+        ui.picture.menu_position = AreaBesideCluster(view).Inset(view.theme.spacing.tight).min;
+    const Rect box = MenuBox(view, size, ui.picture.menu_position);
     ImGui::SetNextWindowPos(ToImgui(box.min));
     ImGui::SetNextWindowSize({box.width(), box.height()});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
@@ -594,7 +594,7 @@ void DrawMenu(const View& view) {
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         const bool user_left_menu =
             !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
-        if (user_left_menu && ui.menu_target.kind == TargetKind::kRing)
+        if (user_left_menu && ui.picture.menu_target.kind == TargetKind::kRing)
             request.page_closed_by_current_click = state.initial_page;
         // The target can vanish, and a lesson's task or page can end, while the menu is open.
         const bool is_on_page =
@@ -612,8 +612,8 @@ void DrawMenu(const View& view) {
     // nothing else.
     if (!ImGui::IsPopupOpen(kMenuId) && !EscapePressed() &&
         !ImGui::IsKeyPressed(ImGuiKey_Enter, false)) {
-        ui.menu_target = {};
-        ui.menu_popup_opened = false;
+        ui.picture.menu_target = {};
+        ui.picture.menu_popup_opened = false;
     }
 }
 

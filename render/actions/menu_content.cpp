@@ -433,7 +433,7 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
     } else {
         menu.Add(_("Isolate the leader"), sim::Isolate{}, kNoLeader);
     }
-    if (const sim::Server* const selected = ServerAt(cluster, view.ui.selected_target)) {
+    if (const sim::Server* const selected = ServerAt(cluster, view.ui.picture.selected_target)) {
         add_isolation(_("Isolate the selected server, {server}"), selected->id());
     } else {
         menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));

@@ -48,7 +48,8 @@ void PickChoice(const View& view, std::size_t choice_index) {
 
 void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
-    if (view.InLesson()) view.ui.selected_target = {};  // The selection belonged to the task.
+    if (view.InLesson())
+        view.ui.picture.selected_target = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
     if (view.OnSlide() && !view.ui.shows_title_slide && narration.page == narration.page_count &&
         (narration.state == Narration::State::kWaiting ||
@@ -70,7 +71,7 @@ void AdvanceNarration(const View& view) {
 
 void ReturnToOrigin(const View& view) {
     view.ui.toast_text.clear();
-    view.ui.selected_target = {};
+    view.ui.picture.selected_target = {};
     view.PostIntent(Return{});
 }
 

@@ -28,7 +28,7 @@ const Cluster& FirstRunOf(const View& view) {
         raft::sim::Position end{};
     };
     History& history = view.app_state.history;
-    First& first_run = view.SessionViewState<First>();
+    First& first_run = view.ScriptViewState<First>();
     const raft::sim::Position end = history.branches().front().end_position;
     if (first_run.cluster == nullptr || first_run.end != end) {
         first_run = {std::make_shared<const Cluster>(history.At({0, end})), end};

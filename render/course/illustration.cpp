@@ -237,7 +237,7 @@ std::optional<float> StackedRingHeight(const View& view, float height, float usu
         if (shows_progress || ExampleShows(view, Part::kProgress))
             logs_height = std::min(progress_height, height - ring_height_min);
     } else if (shows_progress && !narration.played_server) {
-        if (!view.StudentHasControl() && !view.AsksForTarget()) return std::nullopt;
+        if (!view.StudentHasControl() && !view.subject.asks_for_target) return std::nullopt;
         logs_height = progress_height;
     }
     // A few logs keep room for two lines in a cell. More servers need a larger ring.

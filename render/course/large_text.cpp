@@ -65,24 +65,22 @@ Theme PictureTheme(const View& view) {
 }
 
 View WithTheme(const View& view, const Theme& theme) {
-    return {{theme, view.fonts, view.shows_tooltips, view.shows_controls, view.export_canvas,
-             view.recording_canvas},
-            view.cluster,
-            view.app_state,
-            view.translator,
-            view.ui,
-            view.intents,
-            view.figure_panel,
-            view.report};
+    View themed({theme, view.fonts, view.shows_tooltips, view.shows_controls, view.export_canvas,
+                 view.recording_canvas},
+                view.cluster, view.app_state, view.translator, view.ui, view.intents,
+                view.figure_panel);
+    themed.report = view.report;
+    return themed;
 }
 
 void BeginScrollingText(const View& view, const char* id, const Rect& rect,
                         std::size_t content_key) {
-    if (std::exchange(view.SessionViewState<ScrollingText>().content_key, content_key) !=
+    if (std::exchange(view.ScriptViewState<ScrollingText>().content_key, content_key) !=
         content_key)
         ImGui::SetNextWindowScroll({0, 0});
     BeginPanel(id, rect, view.theme.panel_fill, /*scrolls=*/true);
-    if (ImGui::GetScrollMaxY() <= 0 || IsModalOpen(view) || view.ui.menu_popup_opened) return;
+    if (ImGui::GetScrollMaxY() <= 0 || IsModalOpen(view) || view.ui.picture.menu_popup_opened)
+        return;
     if (const int step = TakeVerticalArrowStep()) {
         ImGui::SetScrollY(
             std::max(ImGui::GetScrollY() + static_cast<float>(step) * rect.height() / 3, 0.0F));

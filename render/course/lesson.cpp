@@ -362,7 +362,7 @@ class NarrationStrip {
         if (StacksFooter()) return;
         free_area.max.x = end.x - theme_.spacing.medium;
         if (!content_.main_label.empty()) return DrawNext(free_area, link_style.size);
-        if (!view_.AsksForTarget()) return;
+        if (!view_.subject.asks_for_target) return;
         const char* const instruction =
             view_.Say(ShowsKeyHints() ? _("Click your answer in the picture, or use Tab and Enter.")
                                       : _("Select your answer in the picture."));

@@ -253,14 +253,14 @@ class PageWriter {
             is_advancing ? theme_.text_muted : theme_.text, 1, FontKind::kRegular);
         if (!narration_.text.empty() && !is_advancing) texts.back().eviction_priority = 1;
         if (!is_advancing) Add(texts, narration_.prompt, theme_.accent);
-        if (const auto* const action = RequestedActionOf(view_)) {
+        if (const auto* const action = view_.subject.requested_action) {
             Add(texts, action->prompt, theme_.accent);
             texts.back().is_action = true;
         }
         if (!is_advancing && narration_.is_multi_select)
             Add(texts, _("Select all that apply."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
-        if (room_.stacks_buttons && view_.AsksForTarget())
+        if (room_.stacks_buttons && view_.subject.asks_for_target)
             Add(texts, _("Select your answer in the picture."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
         if (view_.shows_controls && TimersHeld()) {

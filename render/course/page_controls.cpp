@@ -23,7 +23,7 @@ namespace {
 // from its middle as it can.
 std::optional<float> PointerTurns(const View& view, Vec2 center, Vec2 tip) {
     constexpr int kDirections = 16;
-    const RingLayout& ring = LastRingLayout(view.ui);
+    const RingLayout& ring = LastRingLayout(view.ui.script_view_state);
     if (!view.Shows(raft::sim::ScreenPart::kRing) || !ring.area.Contains(center)) return 0;
     const PictureBoxes& boxes = view.ViewState<PictureBoxes>();
     const auto is_free = [&](Vec2 point) {
@@ -85,7 +85,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     const bool is_clicked = is_hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
                             press_time == ImGui::GetIO().MouseClickedTime[ImGuiMouseButton_Left] &&
                             Distance(press, pointer) < ImGui::GetIO().MouseDragThreshold &&
-                            !ui.menu_popup_opened;
+                            !ui.picture.menu_popup_opened;
     ImGui::SetCursorScreenPos(ToImgui(box.min));
     ImGui::BeginChild(id.c_str(), ToImgui(box.max - box.min), 0,
                       ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);
@@ -98,7 +98,7 @@ void DrawActionMark(const View& view, const ActionMarks::Mark& mark, const std::
     if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     if (is_clicked || is_activated) {
         follows_marks = is_activated;
-        ui.OpenMenu(mark.target, is_clicked ? pointer : box.center());
+        ui.picture.OpenMenu(mark.target, is_clicked ? pointer : box.center());
     }
     ImGui::GetWindowDrawList()->PushClipRectFullScreen();
     ImguiCanvas canvas = WindowCanvas(view);

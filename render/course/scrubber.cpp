@@ -68,14 +68,14 @@ float AfterKey(float fraction, int direction, std::span<const float> marks) {
 
 // Shift with an arrow key moves the scrubber wherever the focus is, as it steps in the sandbox.
 int TakeShiftedArrowStep(const View& view) {
-    const bool has_keys = !IsModalOpen(view) && !view.ui.menu_popup_opened;
+    const bool has_keys = !IsModalOpen(view) && !view.ui.picture.menu_popup_opened;
     return has_keys && ImGui::GetIO().KeyShift && !view.StudentHasControl() ? TakeArrowStep() : 0;
 }
 
 // A gesture acts on the page's cluster, so the picture returns to it.
 void ReturnForGesture(const View& view) {
     if (view.app_state.scrubber.is_rewound &&
-        (view.ui.menu_target.kind != TargetKind::kNone || view.ui.cut_drag))
+        (view.ui.picture.menu_target.kind != TargetKind::kNone || view.ui.picture.cut_drag))
         view.PostIntent(ScrubPage{1});
 }
 

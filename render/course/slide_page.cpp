@@ -84,8 +84,8 @@ std::string TabStopIdOf(const Target& target) {
 
 // Answers the question that waits for `target`, or else opens its menu at `at`.
 void ActivateOnSlide(const View& view, const Target& target, Vec2 at) {
-    if (view.AsksForTarget()) return view.PostIntent(Select{target});
-    view.ui.OpenMenu(target, at);
+    if (view.subject.asks_for_target) return view.PostIntent(Select{target});
+    view.ui.picture.OpenMenu(target, at);
 }
 
 // Marks the object that the pointer or an open menu is at. A link may not have been visible.
@@ -112,15 +112,16 @@ void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect
         const Rect handle = Rect{center, center}.Inset(-1.3F * area.radius);
         MarkIfActionTarget(view, target, handle);
         // An entry has no menu, so a click on it is one on its server.
-        if (view.AsksForTarget() ? !view.AsksFor(target.kind)
-                                 : !view.AcceptsActions() || target.kind == TargetKind::kEntry)
+        if (view.subject.asks_for_target
+                ? !view.AsksFor(target.kind)
+                : !view.AcceptsActions() || target.kind == TargetKind::kEntry)
             continue;
         const bool is_pointed_at =
             is_pointer_free &&
             DistanceToSegment(pointer, area.from, area.to) <= std::max(area.radius, touch_radius);
         // A pointer that was left on the slide marks nothing.
-        if ((is_pointed_at && view.ui.tooltip_seconds_left > 0) || target == view.ui.menu_target ||
-            target == view.ui.selected_target ||
+        if ((is_pointed_at && view.ui.tooltip_seconds_left > 0) ||
+            target == view.ui.picture.menu_target || target == view.ui.picture.selected_target ||
             std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
             DrawHitArea(view, area);
         if (view.shows_controls && target.kind != TargetKind::kEntry &&
@@ -129,7 +130,7 @@ void HandleHitAreas(const View& view, std::span<const HitArea> areas, const Rect
         if (!is_pointed_at) continue;
         is_pointer_free = false;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        if (target.kind == TargetKind::kMessage) view.ui.hovered_target = target;
+        if (target.kind == TargetKind::kMessage) view.ui.picture.hovered_target = target;
         if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) ||
             ImGui::IsMouseClicked(ImGuiMouseButton_Right))
             ActivateOnSlide(view, target, pointer);
@@ -516,7 +517,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
 }
 
 void OpenSlideOverview(const View& view) {
-    view.SessionViewState<OverviewState>() = {};
+    view.ScriptViewState<OverviewState>() = {};
     view.ui.Open(Dialog::kAllSlides);
 }
 
@@ -527,7 +528,7 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
         view.ui.in_present_mode = false;
         return static_cast<void>(view.ui.CloseTop());
     }
-    OverviewState& state = view.SessionViewState<OverviewState>();
+    OverviewState& state = view.ScriptViewState<OverviewState>();
     if (!state.selected_number)
         state.selected_number = view.ui.shows_title_slide ? 0 : view.app_state.narration.page;
     // The titles in the small slides may not be legible.

@@ -562,7 +562,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     ui.language = view.ui.language;
     ui.reduced_motion = view.ui.reduced_motion;
     ui.is_touch_input = view.ui.is_touch_input;
-    ui.hovered_target = {};
+    ui.picture.hovered_target = {};
     std::vector<Intent> intents;
     Theme demo_theme = theme;
     demo_theme.panel_fill = theme.stage_fill;  // The caption shares the cluster's background.

@@ -128,7 +128,7 @@ bool HasMomentOf(const raft::sim::History& history, const EditedPanel& edited) {
 // Returns the edited panels of the script on screen.
 std::vector<EditedPanel>& EditedPanelsOf(const View& view) {
     std::vector<EditedPanel>* const panels = view.app_state.edited_panels;
-    return panels != nullptr ? *panels : view.SessionViewState<std::vector<EditedPanel>>();
+    return panels != nullptr ? *panels : view.ScriptViewState<std::vector<EditedPanel>>();
 }
 
 // What the dialog would propose for a moment that the user has edited.
@@ -442,7 +442,7 @@ void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) 
 }
 
 SummaryExport& CurrentSummaryExport(const View& view) {
-    SummaryExport& summary = view.SessionViewState<SummaryExport>();
+    SummaryExport& summary = view.ScriptViewState<SummaryExport>();
     ExportRange& range = summary.range;
     if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
@@ -494,7 +494,7 @@ Micros ClipEndFor(const View& view, Micros at) {
 
 ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
-    ExportRange& range = view.SessionViewState<ExportRange>();
+    ExportRange& range = view.ScriptViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
@@ -524,13 +524,13 @@ bool WindowAsksFor(const View& view, const FigureMark& mark) {
     }
     const auto& parts = view.app_state.narration.visible_parts;
     return mark.is_default || mark.part == kValues || mark.part == kDisks ||
-           (mark.part == kProgress && view.ui.logs_show_progress) ||
+           (mark.part == kProgress && view.ui.picture.logs_show_progress) ||
            (parts && std::ranges::count(*parts, mark.part) > 0);
 }
 
 // Returns whether the run has anything for a figure of `kind` to show.
 bool HasContentFor(const View& view, ViewKind kind) {
-    const TargetKind selected = view.ui.selected_target.kind;
+    const TargetKind selected = view.ui.picture.selected_target.kind;
     if (kind == ViewById("server") || kind == ViewById("internals"))
         return selected == TargetKind::kServer || selected == TargetKind::kMessage;
     if (kind == ViewById("rules")) return view.app_state.focused_event != nullptr;
@@ -773,10 +773,10 @@ class ExportSheet {
         } else {
             AddFigureOptions(request);
         }
-        const TargetKind selected = ui_.selected_target.kind;
+        const TargetKind selected = ui_.picture.selected_target.kind;
         if ((selected == TargetKind::kServer || selected == TargetKind::kMessage) &&
             (HasView(ViewById("server")) || HasView(ViewById("internals"))))
-            request.options.selection = {selected, ui_.selected_target.id, 0};
+            request.options.selection = {selected, ui_.picture.selected_target.id, 0};
         if (ui_.UsesCustomPositions(view_.cluster.initial_membership().server_count()) &&
             HasView(ViewById("ring")) && !view_.InLesson()) {
             const auto rounded = [](float x) {
@@ -1266,8 +1266,8 @@ void OpenExportDialog(const View& view) {
         view.ViewState<ExportDialog>().saved_request.reset();
     }
     // The window's settings, such as its server names, may have changed.
-    view.SessionViewState<ExportRange>().previewed_request.reset();
-    view.SessionViewState<SummaryExport>().range.previewed_request.reset();
+    view.ScriptViewState<ExportRange>().previewed_request.reset();
+    view.ScriptViewState<SummaryExport>().range.previewed_request.reset();
     view.ui.Open(Dialog::kExport);
     // Pause, so that the figure shows the current time.
     if (view.app_state.playing) view.PostIntent(Pause{});

@@ -78,7 +78,7 @@ void WriteClusterMenus(const View& view, HtmlWriter& html) {
         }
         html.Close();
     };
-    auto& places = view.SessionViewState<Places>();
+    auto& places = view.ScriptViewState<Places>();
     write("partition", view.Say(_("Partition…", "action bar")), places.partition);
     write("members", view.Say(_("Members…", "action bar")), places.members);
 }

@@ -223,7 +223,7 @@ void WriteNarration(const View& view, HtmlWriter& html) {
     html.Close();
     if (content.offers_choices) {
         WriteOfferedChoices(view, html);
-    } else if (view.AsksForTarget()) {
+    } else if (view.subject.asks_for_target) {
         WriteTargetChoices(view, html);
     } else if (!content.choices.empty()) {
         WriteJudgedChoices(view, html, content.choices);

@@ -161,9 +161,9 @@ void WriteServerTable(const View& view, HtmlWriter& html, const std::vector<Ring
     const bool has_timer = view.Shows(ScreenPart::kTimers) && view.Shows(ScreenPart::kRing);
     const bool has_commit = !HidesCommitment(view) && view.Shows(ScreenPart::kLogs);
     const bool has_progress =
-        leader != nullptr &&
-        (IsRequestedPart(view, ScreenPart::kProgress) ||
-         (view.Shows(ScreenPart::kProgress) && view.ui.logs_show_progress && !view.InLesson()));
+        leader != nullptr && (IsRequestedPart(view, ScreenPart::kProgress) ||
+                              (view.Shows(ScreenPart::kProgress) &&
+                               view.ui.picture.logs_show_progress && !view.InLesson()));
     std::vector<std::string> headings{view.Say(_("Server")), view.Say(_("Role"))};
     if (has_term) headings.emplace_back("currentTerm");
     if (has_timer) headings.emplace_back(view.Say(_("Election timer")));

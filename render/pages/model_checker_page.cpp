@@ -166,7 +166,7 @@ class ModelCheckerPage {
 
     Form& form_;
     const View& view_ = form_.view;
-    SearchState& state_ = view_.SessionViewState<SearchState>();
+    SearchState& state_ = view_.ScriptViewState<SearchState>();
 };
 
 }  // namespace

@@ -155,7 +155,7 @@ const std::optional<raft::course::Suggestion>& CurrentSuggestion(const View& vie
         Micros retry_at = 0;
         std::optional<raft::course::Suggestion> suggestion{};
     };
-    auto& cache = view.SessionViewState<Cache>();
+    auto& cache = view.ScriptViewState<Cache>();
     const raft::sim::History& history = view.app_state.history;
     const raft::explain::BranchMilestones& milestones = MilestonesOf(view);
     const std::array<std::uint64_t, 4> version{milestones.revision(), milestones.past().size(),

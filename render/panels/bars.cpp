@@ -1008,9 +1008,17 @@ void DrawTransportBar(const View& view, const Rect& rect) {
 }
 
 DrawView DrawFunctionOf(ViewKind kind) {
-    constexpr DrawView kFunctions[] = {DrawRing,   DrawLogs,        DrawRules,   DrawInternals,
-                                       DrawRoles,  DrawTerms,       DrawMembers, DrawClients,
-                                       DrawEvents, DrawServerPanel, DrawDiagram};
+    constexpr DrawView kFunctions[] = {DrawPicture<DrawRing>,
+                                       DrawPicture<DrawLogs>,
+                                       DrawRules,
+                                       DrawPicture<DrawInternals>,
+                                       DrawPicture<DrawRoles>,
+                                       DrawPicture<DrawTerms>,
+                                       DrawPicture<DrawMembers>,
+                                       DrawPicture<DrawClients>,
+                                       DrawEvents,
+                                       DrawServerPanel,
+                                       DrawPicture<DrawDiagram>};
     static_assert(std::size(kFunctions) == std::size(kViewSpecs), "one for each, in their order");
     return kFunctions[static_cast<std::size_t>(kind)];
 }

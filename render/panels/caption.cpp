@@ -112,7 +112,7 @@ const std::string& StateCaptionDuringPlay(const View& view) {
         std::array<std::uint64_t, 3> version{};
         std::string text{};
     };
-    auto& cache = view.SessionViewState<Cache>();
+    auto& cache = view.ScriptViewState<Cache>();
     const std::array<std::uint64_t, 3> version{view.cluster.last_event(),
                                                view.app_state.history.jump_count(),
                                                static_cast<std::uint64_t>(view.ui.language)};
@@ -190,7 +190,7 @@ std::optional<std::string> OverridingText(const View& view) {
     const Narration& narration = view.app_state.narration;
     // Once time passes, the text of the page that was left may no longer be true.
     const bool on_page = narration.state != Narration::State::kAnimating;
-    if (const auto* const action = RequestedActionOf(view);
+    if (const auto* const action = view.subject.requested_action;
         action != nullptr && view.OnSlide() && narration.text.empty())
         return view.translator.Say(action->prompt);
     if (view.OnSlide() && !view.ui.slide && !narration.has_left_page())

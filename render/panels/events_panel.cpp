@@ -116,7 +116,8 @@ class EventRows {
         if (ImGui::InvisibleButton("###line", ToImgui(size))) view_.PostIntent(intent);
         ImGui::PopID();
         if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
-            view_.ui.OpenMenu({TargetKind::kEvent, event, 0}, FromImgui(ImGui::GetMousePos()));
+            view_.ui.picture.OpenMenu({TargetKind::kEvent, event, 0},
+                                      FromImgui(ImGui::GetMousePos()));
         }
         return box;
     }
@@ -184,7 +185,7 @@ raft::LocalizedText TextOfEvent(std::span<const explain::Fact> milestones, sim::
 void DrawMilestones(const View& view, std::span<const explain::Fact> milestones, const Rect& body) {
     const Theme& theme = view.theme;
     const explain::BranchMilestones& branch = MilestonesOf(view);
-    auto& texts = view.SessionViewState<MilestoneTexts>();
+    auto& texts = view.ScriptViewState<MilestoneTexts>();
     if (texts.source != &branch || texts.revision != branch.revision() ||
         texts.translator != view.translator)
         texts = {&branch, branch.revision(), view.translator, {}, texts.followed_state};
@@ -465,7 +466,7 @@ const WhyAnswer* AnswerToWhy(const View& view) {
     const Event* event = asked_event_id ? view.app_state.find_event(*asked_event_id) : nullptr;
     if (event == nullptr) return nullptr;
     const sim::History& history = view.app_state.history;
-    auto& answer = view.SessionViewState<WhyAnswer>();
+    auto& answer = view.ScriptViewState<WhyAnswer>();
     if (answer.event == event->id && answer.branch == history.branch() &&
         answer.history_changes == history.change_count() && answer.translator == view.translator) {
         return &answer;

@@ -64,6 +64,11 @@ void WriteActionBar(const View& view, HtmlWriter& html);  // Without the buttons
 // ---- The tabs ----
 
 using DrawView = void (*)(const View& view, const Rect& area);
+// Makes a `DrawView` of a picture.
+template <void (*kDraw)(const PictureView& view, const Rect& area)>
+void DrawPicture(const View& view, const Rect& area) {
+    kDraw(view, area);
+}
 // Returns the function that draws `kind`: one of these, or one of render/picture/picture.h.
 [[nodiscard]] DrawView DrawFunctionOf(ViewKind kind);
 

@@ -413,7 +413,7 @@ const raft::sim::Event* EventToExplain(const View& view, RulesPanelState& state)
         // Playback does not interrupt someone who is reading a handler, but a step does.
         if (!view.app_state.playing && state.trace_key.has_value()) state.browsed_handler = nullptr;
     }
-    const Target& target = view.ui.selected_target;
+    const Target& target = view.ui.picture.selected_target;
     const raft::sim::EventId selected_id =
         target.kind == TargetKind::kEvent ? target.id : view.ui.why_event_id.value_or(0);
     if (std::exchange(state.selected_event_id, selected_id) != selected_id) {
@@ -478,7 +478,7 @@ float DrawRulesControls(const View& view, RulesPanelState& state, const Rect& ar
 void DrawRules(const View& view, const Rect& area) {
     if (view.app_state.narration.is_open_question)
         return DrawHiddenByQuestion(view, "###rules", area);
-    RulesPanelState& state = view.SessionViewState<RulesPanelState>();
+    RulesPanelState& state = view.ScriptViewState<RulesPanelState>();
     if (!view.ui.rule_handler_id.empty()) {
         state.browsed_handler =
             raft::explain::FindRuleHandler(std::exchange(view.ui.rule_handler_id, {}));

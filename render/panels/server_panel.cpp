@@ -502,7 +502,7 @@ MsgId SkipReason(const Server& server, raft::Index index) {
 void AddEntryFields(const View& view, const Server& server, Fields& fields) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
-    const raft::Index index = view.ui.selected_target.secondary_id;
+    const raft::Index index = view.ui.picture.selected_target.secondary_id;
     const raft::Entry& entry = node.log().At(index);
     fields.Add("term", Digits(entry.term));
     if (!entry.is_bare()) {
@@ -568,7 +568,7 @@ void AddLinkFields(const View& view, NodeId a, NodeId b, Fields& fields) {
 // Returns "" if nothing is selected or the selection no longer exists.
 std::string TitleOfSelected(const View& view) {
     const Translator& translator = view.translator;
-    const Target& target = view.ui.selected_target;
+    const Target& target = view.ui.picture.selected_target;
     if (const Server* server = ServerAt(view.cluster, target)) {
         return TitleOfServer(view, *server);
     }
@@ -600,7 +600,7 @@ std::string TitleOfSelected(const View& view) {
 }
 
 void AddFieldsOfSelected(const View& view, Fields& fields) {
-    const Target& target = view.ui.selected_target;
+    const Target& target = view.ui.picture.selected_target;
     if (const Server* server = ServerAt(view.cluster, target)) {
         AddServerFields(view, *server, fields);
     } else if (const InFlightMessage* in_flight_message = FlightAt(view.cluster, target)) {
@@ -626,13 +626,13 @@ void DrawServerHeader(const View& view, Canvas& canvas, const Rect& rect,
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     float x = rect.max.x - theme.spacing.large;
     // Offer to edit the disk of a crashed or paused server.
-    const Server* server = ServerAt(view.cluster, view.ui.selected_target);
+    const Server* server = ServerAt(view.cluster, view.ui.picture.selected_target);
     const bool stopped = server != nullptr && (!server->up() || server->paused());
     if (stopped && !view.cluster.is_read_only()) {
         const char* text = view.Say(_("Edit…"));
         x -= canvas.MeasureText(text, style).x;
         if (TextLink(view, "###edit-disk", text, {x, y}, style).clicked)
-            view.PostIntent(EditDisk{static_cast<Slot>(view.ui.selected_target.id)});
+            view.PostIntent(EditDisk{static_cast<Slot>(view.ui.picture.selected_target.id)});
         x -= theme.spacing.large;
     }
     DrawEllipsized(canvas, {rect.min.x + theme.spacing.large, y}, title,
@@ -798,9 +798,9 @@ void DrawServerPanel(const View& view, const Rect& rect) {
 
 void DrawHoverTooltip(const View& view, const Target& hovered_before) {
     const UiState& ui = view.ui;
-    const Target& target = ui.hovered_target;
+    const Target& target = ui.picture.hovered_target;
     // Skip items that the pointer only passes over, and lessons, which have their own text.
-    if (ui.cut_drag || target != hovered_before || view.InLesson()) return;
+    if (ui.picture.cut_drag || target != hovered_before || view.InLesson()) return;
     if (const Server* server = ServerAt(view.cluster, target)) {
         DrawTooltip(view, TooltipFor(view, *server));
     } else if (const InFlightMessage* in_flight_message = FlightAt(view.cluster, target)) {

@@ -159,7 +159,7 @@ const StripSpans& CachedStripSpans(const View& view, std::optional<raft::sim::Ra
                                                band_count,
                                                last_event};
     // Export shows the whole run, while the lanes behind it show a part.
-    auto& spans = view.SessionViewState<std::array<StripSpans, 2>>()[range ? 1 : 0];
+    auto& spans = view.ScriptViewState<std::array<StripSpans, 2>>()[range ? 1 : 0];
     if (spans.version == version && spans.range == range) return spans;
     const Lanes lanes(history, hides_future ? Lanes::Until::kNow : Lanes::Until::kEndOfBranch);
     const raft::sim::Range times = range.value_or(raft::sim::Range{0, kForever});
@@ -654,7 +654,7 @@ raft::sim::Range LaneWindow(const View& view, float width) {
     struct Scroll {
         Micros start = 0;
     };
-    Micros& start = view.SessionViewState<Scroll>().start;
+    Micros& start = view.ScriptViewState<Scroll>().start;
     const auto timeout = static_cast<float>(view.cluster.options().node.election_timeout_max);
     const Micros length =
         std::max<Micros>(std::llround(timeout * width / (kPixelsPerTimeout * view.theme.scale)), 1);

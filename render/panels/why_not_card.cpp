@@ -99,7 +99,7 @@ void DrawAnswer(const View& view, const raft::explain::WhyNotResult& analysis, c
 }  // namespace
 
 void FollowWhyNot(const View& view) {
-    auto& state = view.SessionViewState<WhyNotState>();
+    auto& state = view.ScriptViewState<WhyNotState>();
     const auto& narrated_goal = view.app_state.narration.why_not_goal;
     // Discard a question that belongs to another session.
     if ((!state.initialized && !view.ui.is_screenshot) || state.narrated_goal != narrated_goal)
@@ -111,7 +111,7 @@ void FollowWhyNot(const View& view) {
 
 void DrawWhyNotCard(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
-    auto& state = view.SessionViewState<WhyNotState>();
+    auto& state = view.ScriptViewState<WhyNotState>();
     state.card.Refresh(view, *view.ui.why_not_goal);
     const raft::explain::WhyNotResult& analysis = state.card.analysis;
     BeginPanel("###why-not", area, theme.panel_fill);
@@ -136,7 +136,7 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
 std::optional<StallSummary> StallSummaryOf(const View& view) {
     const auto goal = OverdueGoal(view.cluster);
     if (!goal) return std::nullopt;
-    CachedWhyNot& cached = view.SessionViewState<WhyNotState>().badge;
+    CachedWhyNot& cached = view.ScriptViewState<WhyNotState>().badge;
     cached.Refresh(view, *goal);
     return StallSummary{*goal,
                         view.translator.Say(raft::explain::SummarizeWhyNot(cached.analysis))};

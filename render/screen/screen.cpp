@@ -383,7 +383,7 @@ void DrawSlide(const View& view, Vec2 size) {
 
 View WithoutControlsIfBare(View view) {
     view.shows_controls = view.shows_controls && !IsInteractiveSlide(view.ui);
-    view.style = PictureStyleOf(view);
+    view.UpdatePicture();
     return view;
 }
 
@@ -491,14 +491,14 @@ void DrawPage(const View& view, Vec2 size) {
     draw(view, {{0, bar_height}, size});
 }
 
-void DrawRun(const View& context, const ScreenLayout& layout, Vec2 size) {
-    DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
+void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
+    DrawAnnotated(view, PictureTheme(view), [&] {
         if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
         if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
         if (view.ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
         DrawPanels(view, layout);
     });
-    DrawPageControls(context);
+    DrawPageControls(view);
 }
 
 // Returns the panel for the toast, if one that does not show the cluster has room for it.
@@ -540,8 +540,9 @@ void BeginInput(UiState& ui) {
     // The palette and the context menu have their own use for Tab, and these pages for the arrows.
     const bool takes_arrows =
         ui.page == Page::kMockExam || ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor;
-    ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened,
-                                 !takes_arrows || !ui.dialogs.empty());
+    ui.keyboard_focus.BeginFrame(
+        ui.top_dialog() != Dialog::kPalette && !ui.picture.menu_popup_opened,
+        !takes_arrows || !ui.dialogs.empty());
 }
 
 // Counts down until tooltips are hidden. A click shortens the time, a clicker's key ends it, and
@@ -560,11 +561,11 @@ void UpdateTooltipTimer(UiState& ui) {
 }
 
 // Draws a frame of a video, or a screenshot without controls.
-void DrawExportedFrame(View context, Vec2 size) {
-    context.shows_controls = context.shows_tooltips = false;
-    context.style = PictureStyleOf(context);
-    BeginScreen(context.theme, size);
-    DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
+void DrawExportedFrame(View view, Vec2 size) {
+    view.shows_controls = view.shows_tooltips = false;
+    view.UpdatePicture();
+    BeginScreen(view.theme, size);
+    DrawAnnotated(view, PictureTheme(view), [&] {
         if (view.OnSlide()) return DrawSlidePage(view, size);
         if (view.InLesson() && !view.ui.slide->main_view_only) {
             DrawLesson(view, size);
@@ -625,9 +626,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (context.ShowsPageText() && !ui.is_screenshot && (!ui.slide || ui.slide->is_interactive))
         ui.caption_open = true;
     LayOut(context, size);
-    context.style = PictureStyleOf(context);  // It depends on the panels that are shown.
     const ScreenLayout layout = ui.layout;
     BeginInput(ui);
+    context.UpdatePicture();  // It depends on the panels that are shown, and on the input device.
     BeginHtmlPage(context);
     context.recording_canvas = context.ViewState<HtmlPage>().still_picture;
     BeginScreen(theme, size);
@@ -638,7 +639,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
     const bool shows_run = ui.page == Page::kSession;
     shows_run ? DrawMenu(context) : DrawPage(context, size);
-    const Target hovered_before = std::exchange(ui.hovered_target, {});
+    const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);
     if (!is_in_demo_menu) HandleKeys(context);
     OpenRequestedDialog(context);

@@ -15,15 +15,12 @@
 #include "raft/explain/events/translator.h"
 #include "raft/sim/history/history.h"
 #include "render/state/intent.h"
+#include "render/state/picture_view.h"
 #include "render/widgets/display_list.h"
 
 namespace raft::course {
 class PageTrack;
 }  // namespace raft::course
-
-namespace raft::explain {
-class BranchMilestones;
-}  // namespace raft::explain
 
 namespace raft::sim {
 struct Annotation;
@@ -37,23 +34,12 @@ class RuleSearch;
 
 namespace render::views {
 
-using raft::_;  // NOLINT(bugprone-reserved-identifier)
-using raft::Language;
-using raft::Micros;
-using raft::MsgId;
 using raft::course::kPracticePrefix;
 using raft::course::Narration;
 using raft::course::RunKind;
 using raft::course::Scenario;
 using raft::course::Topic;
-using raft::explain::DurationText;
-using raft::explain::GroupDigits;
 using raft::explain::Notice;
-using raft::explain::Placeholders;
-using raft::explain::RecentEvents;
-using raft::explain::TimeText;
-using raft::explain::Tone;
-using raft::explain::Translator;
 
 struct FigureSettings;  // See annotations.h.
 struct SlideContent;    // See course/slide.h.

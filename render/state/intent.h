@@ -253,14 +253,23 @@ struct AskWhy {
     bool operator==(const AskWhy&) const = default;
 };
 
-// Opens the "why not?" card, which explains why `goal` has not been reached.
+// Opens the "why not?" card, which explains why `goal` has not been reached. Without a goal, closes
+// it.
 struct ShowWhyNot {
-    raft::sim::Goal goal{};
+    std::optional<raft::sim::Goal> goal{};
 
     bool operator==(const ShowWhyNot&) const = default;
 };
 
 struct ShowBranches {};  // Opens the list of branches.
+struct ShowLegend {};
+
+// Moves the servers to `positions`, by slot and as fractions of the picture, or else onto the ring.
+struct PlaceServers {
+    std::vector<Vec2> positions{};
+
+    bool operator==(const PlaceServers&) const = default;
+};
 
 // Opens the command palette with `palette_text`, such as "help crash".
 struct Explain {
@@ -307,8 +316,9 @@ struct ShowRules {
 
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, Explain, OpenModelChecker,
-                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster, ToggleTheme>;
+using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, ShowLegend, PlaceServers,
+                              Explain, OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
+                              ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two pages (app/shell/dispatch.cpp) ----
 

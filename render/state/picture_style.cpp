@@ -91,7 +91,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
         !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
     style.log_background = view.theme.panel_fill;
     style.titled_log_area = ui.layout.logs;
-    style.shows_progress = ui.logs_show_progress;
+    style.shows_progress = ui.picture.logs_show_progress;
     style.prefers_large_discs = ui.theme == ThemeKind::kProjector;
     // The projector theme's larger scale would only cost detail, since the area stays the same.
     style.ring_scale = style.prefers_large_discs ? ui.scale : view.theme.scale;
@@ -100,6 +100,11 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.log_font_size = fonts.tiny;
     style.has_small_annotations = is_phone;
     style.glides = !ui.reduced_motion && !ui.is_screenshot;
+    if (ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
+        style.server_positions = ui.custom_server_positions;
+    style.is_why_not_open = ui.why_not_goal.has_value();
+    style.is_legend_open = ui.IsOpen(Dialog::kLegend);
+    style.is_touch_input = ui.is_touch_input;
     return style;
 }
 
@@ -152,17 +157,11 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
         style.annotation_font_size = theme.font_size.title * 1.15F * LessonMagnification(view);
     style.glides_on_resize = true;  // It is the page's text that resizes the picture.
     style.shows_detail_links = false;
-    style.selects_on_click = style.can_move_servers = false;
-    style.can_drag = style.has_all_tab_stops = true;
+    style.can_be_explored = false;
+    style.server_positions.clear();
+    style.can_drag = true;
+    style.explains_why_not = false;  // That would give the answers away.
     style.accepts_actions = view.AcceptsActions();
-}
-
-void AdaptToSlide(PictureStyle& style) {
-    // The audience knows neither this program nor its names for bugs, and perhaps no roles yet.
-    style.names_bugs = style.always_names_roles = false;
-    style.shows_legend_link = false;
-    // A slide states the rules, not the history of one run.
-    style.shows_role_history = false;
 }
 
 // For Present mode and videos, which a class must be able to read from the back.
@@ -192,7 +191,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.tally_place = panel.tally_place;
     // A figure shows one instant, and has no caption for an earlier event.
     style.shows_selection = false;
-    style.shows_all_checks = style.keeps_finished = true;
+    style.shows_all_checks = style.is_still = true;
     // These change with each event, but an annotation may point at a lost message.
     style.counts_copies =
         !panel.has_logs || (panel.annotations.empty() && (panel.is_slide || !panel.hides_focus));
@@ -203,8 +202,6 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.counts_omitted_labels = false;
     style.logs_show_state_machines =
         panel.has_logs && style.Shows(ScreenPart::kValues) && !style.Shows(ScreenPart::kSessions);
-    style.adds_term_to_names = true;  // It may be printed without color.
-    style.shares_ring_layout = true;
     style.ring_font_min = style.ring_font_max = panel.is_slide ? std::ceil(font_size) : font_size;
     style.keeps_ring_font = true;
     if (panel.is_slide) return;
@@ -220,12 +217,54 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
 
 }  // namespace
 
+PictureSubject PictureSubjectOf(const View& view) {
+    const AppState& state = view.app_state;
+    const Narration& page = state.narration;
+    const bool is_export =
+        view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
+    const bool requests_action = page.requested_action && !is_export && !state.scrubber.is_rewound;
+    const bool takes_clicks = page.state == Narration::State::kQuestion;
+    return {.is_playing = state.playing,
+            .fixed_speed = state.playing && state.speed.is_fixed ? state.speed.factor : 0,
+            .is_animating_step = state.is_animating_step,
+            .step = state.step,
+            .step_size = state.step_size,
+            .focused_event = state.focused_event,
+            .named_entries = state.step != nullptr ? state.step->entries
+                             : view.InPlay()       ? state.latest_milestone->entries()
+                                                   : raft::explain::IndexRange{},
+            .is_on_page = page.state != Narration::State::kInactive,
+            .has_page_text = page.is_shown(),
+            .has_unseen_future = page.has_unseen_future,
+            .annotations =
+                view.figure_panel != nullptr ? view.figure_panel->annotations : state.annotations,
+            .highlighted_targets = page.highlighted_targets,
+            .asks_for_progress = page.visible_parts &&
+                                 std::ranges::count(*page.visible_parts, ScreenPart::kProgress) > 0,
+            .example_parts = page.example_parts,
+            .previous_page_time = page.previous_page_time,
+            .first_shown_request_time = page.first_shown_request_time,
+            .requested_action = requests_action ? &*page.requested_action : nullptr,
+            .is_question_open = view.IsQuestionOpen(),
+            .has_question = view.IsQuestionOpen() ||
+                            (!page.feedback.empty() && !page.task_failed) ||
+                            page.played_server.has_value(),
+            .asks_about_commit = page.asks_about_commit,
+            .takes_clicks = takes_clicks,
+            .asks_for_target = takes_clicks && page.choices.empty(),
+            .answer_kinds = page.answer_target_kinds,
+            .picked_targets = page.selected_targets,
+            .wrong_targets = page.wrong_targets,
+            .played_server = page.played_server,
+            .message_id = page.message_id};
+}
+
 PictureStyle PictureStyleOf(const View& view) {
     const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
     PictureStyle style = SandboxStyle(view, is_phone);
     if (!view.shows_controls) AdaptToVideo(style);
     if (view.InLesson()) AdaptToLesson(style, view, is_phone);
-    if (view.OnSlide()) AdaptToSlide(style);
+    style.is_for_newcomers = view.OnSlide();
     if (view.ui.in_present_mode || view.ui.slide) AdaptToProjector(style, view);
     if (view.figure_panel != nullptr) AdaptToFigure(style, view, *view.figure_panel);
     return style;

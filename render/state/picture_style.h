@@ -1,10 +1,13 @@
-// What the picture of a cluster shows, how large, and how it responds to the pointer.
-// The code in render/picture/ reads this value, and never asks where it is drawn.
+// What the picture of a cluster shows, what it is about, and how it responds to the pointer.
+// The code in render/picture/ reads these values, and never asks where it is drawn.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <span>
+#include <vector>
 
+#include "raft/explain/captions/step_caption.h"
 #include "render/state/figure_panel.h"
 
 namespace render::views {
@@ -33,17 +36,21 @@ struct PictureStyle {
     bool shows_selection = true;
     bool shows_disk_writes = true;  // An entry is pale until it is durable.
     bool shows_key = true;          // To the colors of the terms and of the clients' operations.
-    // Answered clients. Otherwise they leave after a few seconds.
-    bool keeps_finished = false;
+    // One of several instants side by side, perhaps printed without color. Answered clients stay,
+    // no server moves from one picture to the next, and a name that has left its disc gets the
+    // term.
+    bool is_still = false;
+    // For an audience that knows neither this program nor the run. It gets no link to the legend,
+    // no names of bugs, no roles until they differ, and no counts of the changes of role.
+    bool is_for_newcomers = false;
     // For print without a legend: words take the place of the symbols that would need one.
     bool labels_in_place = false;
     bool shows_bug_banner = false;
-    bool names_bugs = true;   // Otherwise the banner says only that a rule is broken.
     bool shows_modes = true;  // Such as "Manual clock".
 
     // ---- Servers ----
-    bool always_names_roles = true;      // Even if there are only followers and no terms.
-    bool adds_term_to_names = false;     // Where a disc is too small for its text.
+    // By slot, as fractions of the picture. Empty for a ring.
+    std::vector<Vec2> server_positions{};
     bool abbreviates_disk_table = true;  // Otherwise it has fewer columns, with full names.
     bool counts_omitted_labels = true;   // "2 labels omitted".
 
@@ -71,9 +78,8 @@ struct PictureStyle {
     bool shows_progress = false;            // nextIndex and matchIndex, if `kProgress` is a part.
     bool shows_all_checks = true;  // Otherwise only a consistency check that deletes entries.
 
-    // ---- Views with a time axis, and the roles ----
+    // ---- Views with a time axis ----
     std::optional<TimeRange> time_range{};  // Without it, the axis follows the clock.
-    bool shows_role_history = true;         // Counts the transitions, and marks the latest.
 
     // ---- Sizes ----
     // The smallest font around the ring grows with the area, within these limits.
@@ -88,25 +94,67 @@ struct PictureStyle {
     bool has_small_annotations = false;  // or for its small one.
 
     // ---- Motion ----
-    bool glides = true;               // From one layout to the next,
-    bool glides_on_resize = false;    // also if the area has changed.
-    bool shares_ring_layout = false;  // With the pictures drawn before, so that no server moves.
+    bool glides = true;             // From one layout to the next,
+    bool glides_on_resize = false;  // also if the area has changed.
 
     // ---- Controls and input ----
-    bool shows_controls = true;  // Buttons and links. Without them, nothing can be scrolled.
-    bool shows_legend_link = true;
+    bool shows_controls = true;      // Buttons and links. Without them, nothing can be scrolled.
     bool shows_detail_links = true;  // "Why no leader?" and "Show nextIndex".
     bool accepts_actions = true;     // Otherwise a click can only answer a question.
-    bool selects_on_click = true;    // Clients and the background then respond too.
+    // A click selects anything, and servers can be moved. Otherwise the pointer serves only actions
+    // and answers, and each of their targets has a tab stop.
+    bool can_be_explored = true;
     bool can_drag = true;
-    bool can_move_servers = true;    // Otherwise they are dragged only to change sides.
-    bool has_all_tab_stops = false;  // For messages, links and entries, and not only servers.
+    bool explains_why_not = true;  // See `OpenWhyNot`.
+    bool is_why_not_open = false;
+    bool is_legend_open = false;  // It lists the marks that are drawn.
+    bool is_touch_input = false;
 
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
         return (parts >> static_cast<unsigned>(part) & 1U) != 0;
     }
 };
 
+// What the picture is about at this moment: a step of the run, or a page. By default, nothing.
+struct PictureSubject {
+    using Target = raft::course::Target;
+
+    // ---- The run. See `AppState` for the fields that it has too. ----
+    bool is_playing = false;
+    double fixed_speed = 0;  // Simulated seconds per second, while it plays at a fixed speed.
+    bool is_animating_step = false;
+    const raft::explain::StepCaption* step = nullptr;
+    raft::sim::StepSize step_size = raft::sim::StepSize::kRound;
+    const raft::sim::Event* focused_event = nullptr;
+    raft::explain::IndexRange named_entries{};  // By the caption.
+
+    // ---- The page. See `Narration` for the fields that it has too. ----
+    bool is_on_page = false;     // A script controls time.
+    bool has_page_text = false;  // On a page, or in a side run from one.
+    bool has_unseen_future = false;
+    std::span<const raft::sim::Annotation* const> annotations{};
+    raft::sim::ScreenTargets highlighted_targets{};
+    bool asks_for_progress = false;  // The page names nextIndex and matchIndex as a part.
+    std::span<const raft::sim::ScreenPart> example_parts{};
+    std::optional<raft::Micros> previous_page_time{};
+    raft::Micros first_shown_request_time = 0;
+    // Null in a figure or a video, and while the scrubber shows an earlier state.
+    const raft::course::Narration::RequestedAction* requested_action = nullptr;
+
+    // ---- The page's question ----
+    bool is_question_open = false;  // No mark may give its answer away.
+    bool has_question = false;      // It is open, or its answer is being explained.
+    bool asks_about_commit = false;
+    bool takes_clicks = false;                             // A click on an object may answer it,
+    bool asks_for_target = false;                          // and nothing else can.
+    std::vector<raft::course::TargetKind> answer_kinds{};  // Of these objects; empty for all.
+    std::span<const Target> picked_targets{};
+    std::span<const Target> wrong_targets{};
+    std::optional<raft::NodeId> played_server{};
+    raft::sim::MessageId message_id = 0;
+};
+
+[[nodiscard]] PictureSubject PictureSubjectOf(const View& view);
 // Returns the style for the place where `view` is drawn: the sandbox, a video, a lesson, a slide, a
 // projector or a figure. It does not read `view.style`.
 [[nodiscard]] PictureStyle PictureStyleOf(const View& view);

@@ -49,12 +49,6 @@ void UiState::Open(Dialog dialog) {
     dialogs.push_back(dialog);
 }
 
-void UiState::OpenMenu(const Target& target, Vec2 at) {
-    menu_target = target;
-    menu_position = at;
-    menu_popup_opened = false;
-}
-
 void UiState::Close(Dialog dialog) {
     std::erase(dialogs, dialog);
 }
@@ -114,7 +108,7 @@ struct UiIntentHandler {
     UiState& ui;
 
     void operator()(const Select& select) const {
-        ui.selected_target = select.target;
+        ui.picture.selected_target = select.target;
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.why_event_id.reset();
         if (select.target.kind == TargetKind::kEvent) Ask(ui, select.target.id);
@@ -129,7 +123,12 @@ struct UiIntentHandler {
     }
     void operator()(const ShowWhyNot& show) const {
         ui.why_not_goal = show.goal;
-        ui.in_present_mode = false;
+        if (show.goal) ui.in_present_mode = false;
+    }
+    void operator()(ShowLegend /*intent*/) const { ui.Open(Dialog::kLegend); }
+    void operator()(const PlaceServers& place) const {
+        ui.custom_server_positions = place.positions;
+        ui.server_arrangement = place.positions.empty() ? Arrangement::kRing : Arrangement::kCustom;
     }
     void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
     void operator()(const Explain& explain) const {

@@ -4,10 +4,8 @@
 #pragma once
 
 #include <algorithm>
-#include <any>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +18,7 @@
 #include "raft/sim/monitors/goal.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
+#include "render/state/picture_view.h"
 #include "render/widgets/keyboard_focus.h"
 #include "render/widgets/theme.h"
 
@@ -84,31 +83,6 @@ enum class Dialog : std::uint8_t {
 
 // ---- UI state ----
 
-// A line that the user is dragging across links, which are cut on release.
-struct CutDrag {
-    Vec2 from{};
-    Vec2 to{};
-};
-
-// Holds the private state of views between frames: one value for each C++ type.
-class ViewStateStore {
-  public:
-    // Returns the value of this type, value-initialized on first use. It lives as long as the
-    // store.
-    template <class State>
-    [[nodiscard]] State& Of() {
-        std::any& value = values_[&kTag<State>];
-        if (!value.has_value()) value.emplace<State>();
-        return *std::any_cast<State>(&value);
-    }
-
-  private:
-    template <class State>
-    static constexpr char kTag = 0;
-
-    std::map<const char*, std::any> values_{};
-};
-
 // The presentation layout for screenshots and videos: the stage and large text, without controls.
 struct Slide {
     std::string title{};
@@ -172,8 +146,6 @@ struct UiState {
     void Open(Dialog dialog);
     // Does nothing if `dialog` is not open.
     void Close(Dialog dialog);
-    // Requests the context menu of `target`, at the screen position `at`.
-    void OpenMenu(const Target& target, Vec2 at);
     // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
     bool CloseTop();
     // Adds what the window shows to `origins`.
@@ -245,8 +217,8 @@ struct UiState {
     Definition definition{};
     Confirmation confirmation{};
 
-    ViewStateStore view_state{};          // Backs `View::ViewState`.
-    ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.
+    ViewStateStore view_state{};         // Backs `View::ViewState`.
+    ViewStateStore script_view_state{};  // Backs `View::ScriptViewState`; reset for each script.
 
     // The session whose scenario's UI preferences have been applied, so that they apply only once.
     std::size_t preferences_session_id = 0;
@@ -292,22 +264,16 @@ struct UiState {
     // The latest input was a touch, so texts name no key or mouse button.
     bool is_touch_input = false;
 
-    Target selected_target{};
-    Target hovered_target{};  // The item under the pointer.
-    Target menu_target{};     // The target of the open or requested context menu.
-    Vec2 menu_position{};
-    bool menu_popup_opened = false;                 // False until that menu has been opened.
+    PictureInput picture{};
     std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
     std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
     bool is_screenshot = false;  // Skip animations, and finish incremental work within the frame.
-    std::optional<CutDrag> cut_drag{};
 
     std::string experiment_arguments =
         "failover";  // The arguments of the `experiment` command shown.
 
     raft::BugSet changed_rules{};  // On the page of rules.
 
-    bool logs_show_progress = false;     // Mark matchIndex and nextIndex in the logs.
     bool show_state_machines = false;    // An export asks for the state machines.
     bool show_disks = false;             // Draw each server's disk and memory beside it.
     bool lists_events = false;           // The Events view lists events instead of milestones.

@@ -15,35 +15,24 @@
 #include "render/state/app_state.h"
 #include "render/state/figure_panel.h"
 #include "render/state/intent.h"
-#include "render/state/picture_style.h"
+#include "render/state/picture_view.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/widgets.h"
 
-namespace raft::explain {
-class BranchMilestones;
-}
-
 namespace render::views {
 
-using raft::sim::Knowledge;
+// References to everything that a view needs for one frame.
+struct View : PictureView {
+    View(const UiContext& context, const raft::sim::Cluster& shown_cluster, const AppState& state,
+         Translator text_translator, UiState& ui_state, std::vector<Intent>& posted_intents,
+         FigurePanel* panel = nullptr);
 
-// References to everything that a view needs for one frame. `cluster` is normally the history's
-// current cluster, but a picture of another moment substitutes a copy.
-struct View : UiContext {
-    const raft::sim::Cluster& cluster;
     const AppState& app_state;
-    const Translator translator;
     UiState& ui;
-    std::vector<Intent>& intents;
-    // Set exactly when `export_canvas` is: while drawing a figure.
-    FigurePanel* figure_panel = nullptr;
-    // Where the picture reports what it has drawn or left out: the figure's panel, or one for the
-    // window's annotations. Null if there are neither.
-    FigurePanel* report = figure_panel;
-    // Follows from the members above. Whoever changes those in a copy must set it again.
-    PictureStyle style = PictureStyleOf(*this);
+    FigurePanel* figure_panel;  // Set exactly when `export_canvas` is: while drawing a figure.
 
-    [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const { return style.Shows(part); }
+    // Sets `style` and `subject`. Call it after changing what they follow from.
+    void UpdatePicture();
     // Returns whether a page with a slide title is being presented or exported. It is then drawn
     // like a page of a lesson.
     [[nodiscard]] bool OnSlide() const {
@@ -71,10 +60,6 @@ struct View : UiContext {
     }
     // Returns whether Play is running, as opposed to a step, the way to a page or a paced video.
     [[nodiscard]] bool InPlay() const { return app_state.latest_milestone != nullptr; }
-    // Returns the annotations of the figure's panel or, in a window, those of the current position.
-    [[nodiscard]] const std::vector<const raft::sim::Annotation*>& Annotations() const {
-        return figure_panel != nullptr ? figure_panel->annotations : app_state.annotations;
-    }
     // Returns whether the text of a page takes the place of the step's caption.
     [[nodiscard]] bool ShowsPageText() const {
         const Narration& narration = app_state.narration;
@@ -89,64 +74,7 @@ struct View : UiContext {
         const Narration& narration = app_state.narration;
         return narration.state == Narration::State::kQuestion || narration.is_open_question;
     }
-    // Returns whether a question is waiting for the student to pick a server, entry or message.
-    [[nodiscard]] bool AsksForTarget() const {
-        const Narration& narration = app_state.narration;
-        return narration.state == Narration::State::kQuestion && narration.choices.empty();
-    }
-    // Returns whether it is waiting for an object of this kind.
-    [[nodiscard]] bool AsksFor(TargetKind kind) const {
-        const std::vector<TargetKind>& kinds = app_state.narration.answer_target_kinds;
-        return AsksForTarget() && (kinds.empty() || std::ranges::count(kinds, kind) > 0);
-    }
-    // Returns whether the narration highlights `target` or the student has picked it as an answer.
-    [[nodiscard]] bool IsHighlighted(const Target& target) const;
-    // Returns whether the user has selected `target`, or picked it as an answer.
-    [[nodiscard]] bool IsSelected(const Target& target) const {
-        return style.shows_selection &&
-               (ui.selected_target == target ||
-                std::ranges::count(app_state.narration.selected_targets, target) > 0);
-    }
-    // Record where a server, entry or message was drawn, for annotations.
-    void AnchorAt(const Rect& box, raft::NodeId server) const;
-    void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
-    void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
-                  raft::NodeId to) const;
-    // Records a filled area that annotations may cover.
-    void ReportBackground(const Rect& box) const {
-        if (report != nullptr) report->background_rects.push_back(box);
-    }
-    void ReportOmittedLabels(std::size_t count) const {
-        if (report != nullptr) report->omitted_label_count += count;
-    }
-    // Queues `intent` for the app, which handles it after the frame.
-    void PostIntent(Intent intent) const;
-    // Posts a command as an intent, as in `Do(sim::Crash{id})`.
-    void Do(const raft::sim::Command& command) const;
-    // Translates `text` without classroom names. Use `translator` to apply them.
-    [[nodiscard]] const char* Say(const MsgId& text) const { return text.In(ui.language); }
-    // Return a view's private state, which persists between frames and is value-initialized at
-    // first. `SessionViewState` is reset when another session is shown.
-    template <class State>
-    [[nodiscard]] State& ViewState() const {
-        return ui.view_state.Of<State>();
-    }
-    template <class State>
-    [[nodiscard]] State& SessionViewState() const {
-        return ui.session_view_state.Of<State>();
-    }
 };
-
-// Returns the server with this zero-based slot.
-[[nodiscard]] inline raft::NodeId NodeAt(std::uint64_t slot) {
-    return static_cast<raft::NodeId>(slot + 1);
-}
-// Returns the message that `target` refers to, or null if it is not in flight.
-[[nodiscard]] const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
-                                                         const Target& target);
-
-// Returns the milestones of the branch on screen, up to date.
-[[nodiscard]] const raft::explain::BranchMilestones& MilestonesOf(const View& view);
 
 // Draws wrapped paragraphs from `cursor` downwards, `paragraph_gap` pixels apart.
 struct TextColumn {
@@ -214,10 +142,6 @@ void PressReturnButton(const View& view);
 // Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
 [[nodiscard]] std::string NumberedTitle(std::string_view lesson_id, std::string title);
 
-// Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
-// answers.
-void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
-
 // ---- Sizes ----
 
 // Returns the size of the window in pixels, or zero if only text is being composed, without ImGui.
@@ -230,25 +154,5 @@ void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
 // Returns the factor, 1 or more, by which a lesson enlarges its text in a large window. The picture
 // grows with the window, and the rest of the interface only half as fast.
 [[nodiscard]] float LessonMagnification(const View& view);
-
-// ---- The action that a page asks for ----
-
-// Where the targets of the page's requested action have been drawn in this frame.
-struct ActionMarks {
-    struct Mark {
-        Target target{};
-        Rect box{};
-    };
-    std::vector<Mark> marks{};
-};
-
-// Returns the action that the page asks for; null if there is none, in a figure or a video, and
-// while the scrubber shows an earlier state.
-[[nodiscard]] const Narration::RequestedAction* RequestedActionOf(const View& view);
-[[nodiscard]] bool IsActionTarget(const View& view, const Target& target);
-// Has `box` marked if `target` is one of that action's, unless another view has already drawn it.
-void MarkIfActionTarget(const View& view, const Target& target, const Rect& box);
-// Posts the commands of one drag, or else the page's action if they amount to it.
-void DoLinkChanges(const View& view, const std::vector<raft::sim::Command>& commands);
 
 }  // namespace render::views

@@ -30,7 +30,7 @@ void Frames(benchmark::State& state, const char* script, render::views::UiState 
     workspace.run().document().FinishScript();
     workspace.run().document().Play();
     const NullBackend screen(1920, 1080);
-    ui.selected_target = {raft::course::TargetKind::kServer, 0, 0};
+    ui.picture.selected_target = {raft::course::TargetKind::kServer, 0, 0};
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();

@@ -66,6 +66,13 @@ bool AsksForMode(std::string_view path, const std::string& line) {
     return path.starts_with("render/picture/") && std::regex_search(line, kModeTest);
 }
 
+// A picture gets only a `PictureView`, so that every screen and figure can draw it.
+bool ReadsApplicationState(std::string_view path, const std::string& line) {
+    static const std::regex kState(
+        R"(\b(View|AppState|UiState|Narration)\b|render/state/(view|app_state|ui_state)\.h)");
+    return path.starts_with("render/picture/") && std::regex_search(line, kState);
+}
+
 constexpr std::size_t kColumnsMax = 100;
 
 bool IsSource(std::string_view path) {
@@ -163,6 +170,7 @@ int CountErrors(const std::string& path) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
         if (AsksForMode(path, line)) report(number, "add a field to PictureStyle instead");
+        if (ReadsApplicationState(path, line)) report(number, "a picture gets only a PictureView");
         if (IsSystemSpecific(path, line)) report(number, "only app/os/ includes system headers");
         if (const auto error = LayeringError(path, line); !error.empty())
             report(number, std::string(error));
@@ -239,6 +247,16 @@ TEST_CASE("lint: the picture may not ask where it is drawn, but its hosts may") 
     }
     CHECK_FALSE(
         AsksForMode("render/picture/ring/ring.cpp", "if (!view.style.shows_controls) return;"));
+}
+
+TEST_CASE("lint: a picture does not read the application's state") {
+    for (const char* line : {"void Draw(const View& view);", "const UiState& ui_;",
+                             "#include \"render/state/app_state.h\""}) {
+        CHECK_MESSAGE(ReadsApplicationState("render/picture/ring/ring.cpp", line), line);
+        CHECK_FALSE(ReadsApplicationState("render/panels/bars.cpp", line));
+    }
+    CHECK_FALSE(
+        ReadsApplicationState("render/picture/ring/ring.h", "void Draw(const PictureView& view);"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {

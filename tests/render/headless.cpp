@@ -167,7 +167,7 @@ RingLayout HeadlessScreen::Ring() {
     const bool reduced_motion = std::exchange(ui.reduced_motion, true);
     Frame();
     ui.reduced_motion = reduced_motion;
-    return LastRingLayout(ui);
+    return LastRingLayout(ui.script_view_state);
 }
 
 bool HeadlessScreen::ShowsText(std::string_view text) const {

@@ -250,10 +250,10 @@ TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
     Frames(screen, 2);
     ClickItem(screen, screen.Layout().playback_bar, {"###speed"});
     REQUIRE(screen.ui.IsOpen(Dialog::kSpeedMenu));
-    screen.ui.selected_target = {TargetKind::kServer, 1, 0};
+    screen.ui.picture.selected_target = {TargetKind::kServer, 1, 0};
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kSpeedMenu));
-    CHECK(screen.ui.selected_target.kind == TargetKind::kServer);
+    CHECK(screen.ui.picture.selected_target.kind == TargetKind::kServer);
 }
 
 TEST_CASE("caption: a command that opens a session is described by its request") {

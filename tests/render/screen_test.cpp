@@ -45,14 +45,14 @@ TEST_CASE("screen: the object under the pointer is hovered, and a click selects 
     const Vec2 at = screen.Ring().node_centers[3];
     screen.MoveTo(at);
     CHECK(screen.Frame().empty());
-    CHECK(screen.ui.hovered_target == server);
+    CHECK(screen.ui.picture.hovered_target == server);
     CHECK(screen.Click(at) == Intents{Select{server}});
     CHECK(screen.Click(at, 1).empty());
-    CHECK(screen.ui.menu_target == server);
+    CHECK(screen.ui.picture.menu_target == server);
     screen.Press(ImGuiKey_Escape);
     screen.MoveTo(screen.Layout().top_bar.center());
     screen.Frame();
-    CHECK(screen.ui.hovered_target == raft::course::Target{});
+    CHECK(screen.ui.picture.hovered_target == raft::course::Target{});
 }
 
 TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {

@@ -169,7 +169,7 @@ TEST_CASE("acting: dragging a server neither moves it nor opens its menu") {
     const Vec2 server = window.ServerCenter(1);
     window.Drag(server, server + Vec2{200, 0});
     CHECK(window.ServerCenter(1) == server);
-    CHECK_FALSE(window.ui.menu_popup_opened);
+    CHECK_FALSE(window.ui.picture.menu_popup_opened);
 }
 
 TEST_CASE("acting: a marked message can be dragged off its path") {

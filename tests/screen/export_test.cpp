@@ -126,7 +126,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default fig
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for a figure") {
     ui.server_arrangement = views::Arrangement::kCustom;
     ui.custom_server_positions = {{0.123F, 0.2F}, {0.9F, 0.31F}, {0.5F, 0.877F}};
-    ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
+    ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     ui.uses_classroom_names = true;
     Settle();
     for (const char* const choice : {"Timers", "Votes", "nextIndex", "Latestevent", "Commands",

@@ -40,7 +40,9 @@ void AddViews(std::vector<GalleryPage>& pages) {
                            {"diagram", views::ViewById("diagram"), "leader-crash", 0}};
     for (const Shown& one : shown) {
         const ViewKind view = one.view;
-        const auto select = [](UiState& ui) { ui.selected_target = {TargetKind::kServer, 0, 0}; };
+        const auto select = [](UiState& ui) {
+            ui.picture.selected_target = {TargetKind::kServer, 0, 0};
+        };
         pages.push_back({std::string("dock-") + one.name, one.scenario, one.at,
                          [=](session::Workspace&, UiState& ui) {
                              select(ui);
@@ -94,7 +96,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("evidence-stale", "stale-read", evidence(raft::Property::kLinearizability));
     add("edit", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
         Do(workspace, "pause S2");
-        ui.selected_target = {TargetKind::kServer, 1, 0};
+        ui.picture.selected_target = {TargetKind::kServer, 1, 0};
         ApplyToUiState(ui, views::EditDisk{1});
     });
 }
@@ -156,8 +158,8 @@ void AddRevision(std::vector<GalleryPage>& pages) {
 void AddMenus(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, Target target, render::Vec2 at) {
         pages.push_back({name, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
-                             ui.menu_target = target;
-                             ui.menu_position = at;
+                             ui.picture.menu_target = target;
+                             ui.picture.menu_position = at;
                          }});
     };
     add("menu-server", {TargetKind::kServer, 2, 0}, {600, 400});
@@ -168,8 +170,8 @@ void AddMenus(std::vector<GalleryPage>& pages) {
                             std::pair{"menu-members", views::MenuPage::kMembers}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().page = one.second;
-                             ui.menu_target = {TargetKind::kRing, 0, 0};
-                             ui.menu_position = {300, 100};
+                             ui.picture.menu_target = {TargetKind::kRing, 0, 0};
+                             ui.picture.menu_position = {300, 100};
                          }});
     }
     for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
@@ -188,7 +190,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     };
     const auto nothing = [](session::Workspace&, UiState&) {};
     add("main", "figure-8", 0, [](session::Workspace&, UiState& ui) {
-        ui.selected_target = {TargetKind::kServer, 0, 0};
+        ui.picture.selected_target = {TargetKind::kServer, 0, 0};
     });
     add("lesson", "lesson-13-deposed-leader", 1,
         [](session::Workspace& workspace, UiState&) { workspace.run().GoToPage(2); });
@@ -226,7 +228,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("why", "split-vote", 0, [](session::Workspace& workspace, UiState& ui) {
         const auto* event = workspace.saved_run().document().recent_events().last_major_event();
         if (event != nullptr) ui.why_event_id = event->id;
-        ui.selected_target = {TargetKind::kServer, 1, 0};
+        ui.picture.selected_target = {TargetKind::kServer, 1, 0};
     });
     add("present", "leader-crash", 0,
         [](session::Workspace&, UiState& ui) { ui.in_present_mode = true; });

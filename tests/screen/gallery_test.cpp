@@ -83,7 +83,7 @@ void DrawAll(exports::OffscreenRenderer& screen, const Look& look, const std::st
 void CheckRingLabels(const raft::sim::Cluster& cluster, views::UiState& ui,
                      const std::string& where) {
     INFO(where);
-    views::RingLayout ring = views::LastRingLayout(ui);
+    views::RingLayout ring = views::LastRingLayout(ui.script_view_state);
     // The ring does not shrink for a label, so a phone has no room for the two tallies of a
     // candidate in a joint configuration of more than five servers.
     const auto is_joint_candidate = [](const raft::sim::Server& server) {
@@ -285,8 +285,8 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                 views::UiState ui;
                 ui.stage_view = static_cast<views::ViewKind>(view);
                 ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
-                ui.selected_target = {raft::course::TargetKind::kServer,
-                                      static_cast<std::size_t>(view) % 3, 0};
+                ui.picture.selected_target = {raft::course::TargetKind::kServer,
+                                              static_cast<std::size_t>(view) % 3, 0};
                 for (int picture = view; picture < view + positions; ++picture) {
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,

@@ -124,7 +124,7 @@ void RandomGesture(Sandbox& box, raft::Rng& rng) {
         const auto fraction = [&] { return static_cast<float>(rng.Below(1000)) / 1000; };
         return area.min + Vec2{area.width() * fraction(), area.height() * fraction()};
     };
-    const std::vector<Vec2> servers = LastRingLayout(box.ui).node_centers;
+    const std::vector<Vec2> servers = LastRingLayout(box.ui.script_view_state).node_centers;
     const auto any_server = [&] { return servers[rng.Below(servers.size())]; };
     const Rect stage = box.ui.layout.main_view;
     const int click_count = rng.Percent(25) ? 2 : 1;
@@ -135,11 +135,11 @@ void RandomGesture(Sandbox& box, raft::Rng& rng) {
     if (kind > 2) box.Click(point_in(box.ui.layout.action_bar));
     // One row is part of the gesture, unless it only leads to another page.
     const auto position = box.workspace.saved_run().history().position();
-    for (int i = 0; i < 3 && box.ui.menu_popup_opened; ++i) {
+    for (int i = 0; i < 3 && box.ui.picture.menu_popup_opened; ++i) {
         if (box.workspace.saved_run().history().position() == position)
             box.Click(point_in(MenuBox()), click_count);
     }
-    if (box.ui.menu_popup_opened || !box.ui.dialogs.empty()) box.Press(ImGuiKey_Escape);
+    if (box.ui.picture.menu_popup_opened || !box.ui.dialogs.empty()) box.Press(ImGuiKey_Escape);
 }
 
 }  // namespace
@@ -260,7 +260,7 @@ TEST_CASE("gestures: a double click acts once, except on Write") {
     box.Button("Crash");
     box.Button("Restart", 2);
     CHECK((box.IsUp(0) && !box.IsUp(1)));
-    box.RightClick(LastRingLayout(box.ui).node_centers[2]);
+    box.RightClick(LastRingLayout(box.ui.script_view_state).node_centers[2]);
     box.Row("Rarefaults", 2);
     CHECK(FindFrameText("Hangthedisk"));
 }
@@ -344,7 +344,7 @@ TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut of
                                        {"Cutthelink", "cut C1 S1"}}) {
         Sandbox box(std::string(kLed) + "set latency 10ms\nput x 1 to S1\nrun 5ms\n");
         // The envelope is halfway between the server's rim and the client's card, the last label.
-        const views::RingLayout ring = LastRingLayout(box.ui);
+        const views::RingLayout ring = LastRingLayout(box.ui.script_view_state);
         const Vec2 center = ring.node_centers[0];
         const Vec2 card = NearestIn(ring.label_boxes.back().value(), center);
         const Vec2 rim = Lerp(center, card, ring.node_radius / Distance(center, card));
@@ -357,7 +357,7 @@ TEST_CASE("gestures: a client's request can be dropped, delayed, held and cut of
 TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a script replays it") {
     Sandbox box(std::string(kLed) + "put x 1\nrun 200ms\nsnapshot S3\nput y 2\nrun 200ms\n");
     const auto choose = [&](std::size_t slot, const char* row, const char* command) {
-        box.RightClick(LastRingLayout(box.ui).node_centers[slot]);
+        box.RightClick(LastRingLayout(box.ui.script_view_state).node_centers[slot]);
         if (!FindFrameText(row)) box.Row("Rarefaults");
         box.Row(row);
         CHECK_MESSAGE(box.workspace.saved_run().document().last_command().starts_with(command),
@@ -391,7 +391,7 @@ TEST_CASE("gestures: the action bar's menus leave every server visible") {
             Sandbox box(kLed, size);
             const Vec2 button = Sandbox::Find(box.ui.layout.action_bar, label);
             box.Click(button);
-            for (const Vec2 center : LastRingLayout(box.ui).node_centers)
+            for (const Vec2 center : LastRingLayout(box.ui.script_view_state).node_centers)
                 CHECK_FALSE(MenuBox().Contains(center));
         }
     }

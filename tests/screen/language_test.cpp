@@ -107,7 +107,7 @@ std::string VisibleText(exports::OffscreenRenderer& screen, session::Workspace& 
                         UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
-    ui.selected_target = {TargetKind::kServer, 0, 0};
+    ui.picture.selected_target = {TargetKind::kServer, 0, 0};
     for (int view = 0; view < static_cast<int>(views::ViewById("events")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);

@@ -105,7 +105,7 @@ void CheckPage(Reader& reader, const std::string& name) {
     for (const std::string& pair : OverlappingWords(frame)) FAIL_CHECK(pair);
     CheckControls(reader.ui);
     if (!reader.ui.view_state.Of<views::PictureBoxes>().server_centers.empty())
-        CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
+        CHECK(views::LastRingLayout(reader.ui.script_view_state).node_radius >= 14);
 }
 
 void CheckLessons(exports::PixelSize size, float zoom, raft::Language language) {
@@ -182,7 +182,7 @@ TEST_CASE("large text: the sandbox and a scenario keep room for the cluster") {
             if (id != "first-election") reader.workspace.Narrate();
             reader.Look();
             reader.SavePicture(id + "-" + std::to_string(zoom));
-            CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
+            CHECK(views::LastRingLayout(reader.ui.script_view_state).node_radius >= 14);
             for (const std::string& pair : OverlappingWords(ReadFrameText())) FAIL_CHECK(pair);
         }
     }
@@ -224,7 +224,7 @@ TEST_CASE("large text: a phone keeps the cluster and the speed at any size") {
         Reader reader(screen, "first-election", zoom);
         reader.Look();
         reader.SavePicture("phone");
-        CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
+        CHECK(views::LastRingLayout(reader.ui.script_view_state).node_radius >= 14);
         CHECK(ClippedWords(ReadFrameText()).empty());
         reader.workspace.OpenSandbox();
         reader.Look();

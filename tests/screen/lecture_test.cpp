@@ -494,7 +494,7 @@ TEST_CASE("lecture: a click opens the menu of a server, a link, a message or a l
         const auto click = [&](render::Vec2 at) {
             talk.driver.Click(at);
             talk.Wait();
-            const raft::course::Target target = talk.ui.menu_target;
+            const raft::course::Target target = talk.ui.picture.menu_target;
             talk.Press(ImGuiKey_Escape);
             return target;
         };
@@ -522,10 +522,10 @@ TEST_CASE("lecture: a clicker closes a menu, and ends the mark under a resting p
     talk.GoTo("1");
     talk.driver.Click(FindFrameText("S3").value());
     talk.Wait();
-    REQUIRE(talk.ui.menu_popup_opened);
+    REQUIRE(talk.ui.picture.menu_popup_opened);
     REQUIRE(talk.ui.tooltip_seconds_left > 0);
     talk.driver.Press(ImGuiKey_PageDown);
-    CHECK_FALSE(talk.ui.menu_popup_opened);
+    CHECK_FALSE(talk.ui.picture.menu_popup_opened);
     CHECK(talk.ui.tooltip_seconds_left == 0);
 }
 

@@ -57,15 +57,15 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     ui.lists_events = panel == "events";
     const bool menu = panel == "menu";
     unsigned server = 0;
-    if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_position.x,
-                            &ui.menu_position.y) == 3) {
-        ui.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
+    if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.picture.menu_position.x,
+                            &ui.picture.menu_position.y) == 3) {
+        ui.picture.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
         for (const raft::explain::EventLine& line :
              workspace.run().document().recent_events().Lines(false, raft::explain::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.why_event_id = line.event.id;
-            ui.selected_target = {raft::course::TargetKind::kEvent, line.event.id, 0};
+            ui.picture.selected_target = {raft::course::TargetKind::kEvent, line.event.id, 0};
         }
     }
     exports::OffscreenRenderer screen(size);

@@ -428,7 +428,7 @@ std::string Trial::InTheWay() const {
         {ui_.in_present_mode, "present mode"},
         {ui_.is_screen_blank, "the blank screen"},
         {ui_.pointer_zoom > 1, "the zoom"},
-        {ui_.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
+        {ui_.picture.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
         {workspace_.load_failure().has_value(), "the offer for a damaged file"},
         {workspace_.pending_jobs() != nullptr, "a session that is being opened"},
         {ImGui::GetIO().WantTextInput, "a text field"}};

@@ -433,11 +433,11 @@ TEST_CASE("places: the timeline counts the links that were cut at one instant") 
 TEST_CASE("places: a server's menu ends with its page of a lesson") {
     Program program;
     program.Do(views::OpenScenario{"lesson-01-leader-election"});
-    program.ui.menu_target = {views::TargetKind::kServer, 0};
+    program.ui.picture.menu_target = {views::TargetKind::kServer, 0};
     program.Settle();
-    REQUIRE(program.ui.menu_popup_opened);
+    REQUIRE(program.ui.picture.menu_popup_opened);
     program.Do(views::PageRequest{});
-    CHECK_FALSE(program.ui.menu_popup_opened);
+    CHECK_FALSE(program.ui.picture.menu_popup_opened);
 }
 
 TEST_CASE("places: a write on a slide has a value that no log has yet") {

@@ -290,7 +290,7 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
             }
             INFO("seed ", seed, ": ", way);
             REQUIRE(StateOf(fresh.workspace.run().cluster()) == StateOf(run.cluster()));
-            window.ui.selected_target = fresh.ui.selected_target = selection;
+            window.ui.picture.selected_target = fresh.ui.picture.selected_target = selection;
             // The bars have the title of the script, the speed and Undo.
             const views::ScreenLayout& layout = window.ui.layout;
             CHECK(Difference(window.AtRest(), fresh.AtRest(), layout.top_bar.max.y,
@@ -313,7 +313,7 @@ TEST_CASE("paused picture: Undo of a write leaves its server selected") {
     const views::Target leader{views::TargetKind::kServer, 0, 0};
     window.Do(views::Select{leader});
     for (const char* const command : {"put x 1 to S1", "undo"}) window.Type(command);
-    CHECK(window.ui.selected_target == leader);
+    CHECK(window.ui.picture.selected_target == leader);
 }
 
 TEST_CASE("play: a lesson does not inherit the speed, because it has no control for it") {

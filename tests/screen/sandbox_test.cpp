@@ -94,11 +94,12 @@ TEST_CASE("sandbox: on a phone, the buttons have labels, and no tab moves the cl
         CHECK(FindFrameText(label));
     for (const char* const line : {"run 1s", "put x 1", "run 100ms", "isolate S1", "put x 2"}) {
         window.Apply(views::RunCommandText{line});
-        const std::vector<render::Vec2> centers = views::LastRingLayout(window.ui).node_centers;
+        const std::vector<render::Vec2> centers =
+            views::LastRingLayout(window.ui.script_view_state).node_centers;
         for (const views::ViewKind tab : {views::ViewById("rules"), views::ViewById("logs")}) {
             window.ui.dock_view = tab;
             window.Settle();
-            CHECK(views::LastRingLayout(window.ui).node_centers == centers);
+            CHECK(views::LastRingLayout(window.ui.script_view_state).node_centers == centers);
         }
     }
 }
@@ -125,7 +126,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
             Window window(size);
             window.ui.in_present_mode = is_presented;
             window.Apply(views::RunCommandText{"remove S5 when-ready"});
-            const render::Rect cluster = views::LastRingLayout(window.ui).area;
+            const render::Rect cluster = views::LastRingLayout(window.ui.script_view_state).area;
             const auto waiting_change = FindFrameText("WaitingtoremoveS5");
             REQUIRE(waiting_change);
             CHECK_FALSE(cluster.Contains(*waiting_change));

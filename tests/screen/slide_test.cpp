@@ -70,7 +70,7 @@ TEST_CASE("render: no view contains interactive-only text, at the start or in mi
                       WordsOf(workspace, {"a.png", "--alone", "--main-view", row.id}))) == "");
             CHECK(WordOfWindowIn(TextOf(WordsOf(workspace, {"a.gif", "--view", row.id}))) == "");
             views::UiState ui;
-            ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
+            ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
             const auto figure = exports::DrawFigure(
                 workspace.run(), ui,
                 exports::FigureOptions{.views = {*views::FindViewById(row.id)}});

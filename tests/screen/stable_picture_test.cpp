@@ -162,12 +162,13 @@ class Reader {
     void PlayToPage() {
         bool has_overlap = false;
         bool is_clockwise = true;
-        const std::vector<std::size_t> old_seats = views::LastRingLayout(ui_).seats;
+        const std::vector<std::size_t> old_seats =
+            views::LastRingLayout(ui_.script_view_state).seats;
         bool changes_seats = false;
         for (bool is_moving = true; is_moving;) {
             // Servers move by at most 100 ms per frame, so each motion is seen at several points.
             driver_.DrawFrame(500 * kMillisecond);
-            const views::RingLayout& ring = views::LastRingLayout(ui_);
+            const views::RingLayout& ring = views::LastRingLayout(ui_.script_view_state);
             has_overlap = has_overlap || HasOverlap(ring);
             // Servers that change seats pass each other.
             changes_seats = changes_seats || !std::ranges::is_sorted(old_seats) ||
@@ -179,7 +180,7 @@ class Reader {
         }
         CAPTURE(workspace_.saved_run().narration().page);
         CHECK_FALSE(has_overlap);
-        CHECK((is_clockwise && IsClockwise(views::LastRingLayout(ui_))));
+        CHECK((is_clockwise && IsClockwise(views::LastRingLayout(ui_.script_view_state))));
     }
 
     void CheckPage(const Narration& narration) {
@@ -193,7 +194,7 @@ class Reader {
             CHECK_FALSE(WordsIn(frame, "###log-rows").empty());
         Picture now{workspace_.saved_run().history().restart_count(),
                     workspace_.saved_run().history().position(), narration,
-                    views::LastRingLayout(ui_),
+                    views::LastRingLayout(ui_.script_view_state),
                     RowHeads(frame, workspace_.saved_run().cluster().servers().size())};
         // A slide's cluster is laid out offscreen.
         if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
@@ -285,7 +286,7 @@ bool ShowsRing(views::UiState& ui) {
 std::vector<std::string> OverlapsOf(views::UiState& ui) {
     std::vector<std::string> faults = OverlappingWords(ReadFrameText());
     if (!ShowsRing(ui)) return faults;
-    const views::RingLayout& ring = views::LastRingLayout(ui);
+    const views::RingLayout& ring = views::LastRingLayout(ui.script_view_state);
     if (ring.node_radius < 8) faults.emplace_back("the servers are dots");
     const auto& drawn = ui.view_state.Of<views::PictureBoxes>();
     std::vector<std::pair<std::string, render::Rect>> boxes;
@@ -364,7 +365,7 @@ TEST_CASE("stable picture: on a phone, the heading of a side does not slide thro
         bool has_overlap = false;
         for (int i = 0; i < 100; ++i) {
             driver.DrawFrame(30 * kMillisecond);
-            has_overlap = has_overlap || HasOverlap(views::LastRingLayout(ui));
+            has_overlap = has_overlap || HasOverlap(views::LastRingLayout(ui.script_view_state));
         }
         CHECK_FALSE(has_overlap);
     }
@@ -379,7 +380,7 @@ TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appea
         const auto area_on = [&](std::size_t page) {
             workspace.run().GoToPage(page);
             for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
-            return views::LastRingLayout(ui).area;
+            return views::LastRingLayout(ui.script_view_state).area;
         };
         const render::Rect before = area_on(1);
         const render::Rect after = area_on(2);

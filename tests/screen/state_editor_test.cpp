@@ -234,7 +234,7 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     CHECK(fixture.workspace.run().cluster().now() == 0);
     CHECK(FindFrameText("Drawingonly"));
     // No view may rely on a well-formed log.
-    fixture.ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
+    fixture.ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     for (std::size_t view = 0; view < std::size(views::kViewSpecs); ++view) {
         fixture.ui.stage_view = static_cast<views::ViewKind>(view);
         fixture.Settle();

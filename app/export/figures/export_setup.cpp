@@ -63,7 +63,7 @@ views::UiState UiStateFor(const views::ExportOptions& options,
     ui.theme = options.theme;
     ui.language = options.language;
     ui.uses_classroom_names = script.use_student_names;
-    ui.selected_target = options.selection;
+    ui.picture.selected_target = options.selection;
     ui.custom_server_positions = options.server_positions;
     ui.allows_partial_positions = true;
     if (!options.server_positions.empty()) ui.server_arrangement = views::Arrangement::kCustom;

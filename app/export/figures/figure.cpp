@@ -462,7 +462,7 @@ class FigureLayout {
             .log_columns = {.slide_size = shots_.front().folds_logs ? Vec2{} : logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
-                RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+                RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
             log_columns_ = panel.log_columns;
         }
         // A side run's states are not known yet, so reserve two lines of tallies below the logs.
@@ -539,7 +539,8 @@ class FigureLayout {
         for (const Shot& shot : shots_) {
             if (!Has(shot, views::ViewById("ring"))) continue;
             views::FigurePanel panel{.log_columns = log_columns_};
-            RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
+            RunView(shot, panel, &views::DrawPicture<views::DrawRing>,
+                    {size.x, size.y - FieldsHeight(shot)});
             log_columns_.seating_sides = panel.log_columns.seating_sides;
             is_crowded |= panel.is_crowded;
         }
@@ -574,12 +575,12 @@ class FigureLayout {
         }
         views::FigurePanel panel;
         for (const Shot& shot : shots_)
-            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+            RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
         log_columns_ = panel.log_columns;
         // Measure again, now that the shared columns are known.
         std::vector<float> widths;
         for (const Shot& shot : shots_) {
-            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+            RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
             widths.push_back(std::max(panel.needed_width, kCaptionWidthMin));
         }
         return widths;
@@ -707,7 +708,7 @@ class FigureLayout {
         // Folded logs label their other marks themselves.
         if (shots_.front().folds_logs)
             panel.log_columns = {.has_bare_terms = log_columns_.has_bare_terms};
-        return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
+        return RunView(shot, panel, &views::DrawPicture<views::DrawLogsLegend>, {kHeightMax, 28});
     }
 
     // Log panels can be narrow and report when they are too crowded. Three clusters fit across a
@@ -726,7 +727,8 @@ class FigureLayout {
             // Full rows are worth shortening the longer commands, but not crowding annotations.
             bool may_be_crowded = count % columns == 0;
             for (const Shot& shot : shots_) {
-                RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
+                RunView(shot, panel, &views::DrawPicture<views::DrawLogs>,
+                        {ColumnWidth(columns), kHeightMax});
                 may_be_crowded &=
                     HasEntriesOfWidth(panel, kEntryWidthMin) && shot.annotations.empty();
             }
@@ -762,14 +764,16 @@ class FigureLayout {
     }
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
-        if (!follows_motion_) ui_.session_view_state = {};
-        const bool hides_messages = shot.hides_messages && draw == &views::DrawRing;
+        if (!follows_motion_) ui_.script_view_state = {};
+        const bool hides_messages =
+            shot.hides_messages && draw == &views::DrawPicture<views::DrawRing>;
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.has_logs = std::ranges::count(shot.views, views::ViewById("logs")) > 0;
         panel.lists_fields = options_.lists_fields;
         // Folded logs are laid out as in print, and the slide enlarges them.
         panel.is_slide = panel.names_groups_inside =
-            drawing_slides_ && !(shots_.front().folds_logs && draw == &views::DrawLogs);
+            drawing_slides_ &&
+            !(shots_.front().folds_logs && draw == &views::DrawPicture<views::DrawLogs>);
         // The rules view always needs the event in focus.
         panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
                             draw != &views::DrawRules;
@@ -777,7 +781,7 @@ class FigureLayout {
         panel.earlier_cluster = shot.earlier_cluster;
         panel.tally_place = TallyPlaceOf(shot, panel);
         panel.omitted_parts = shot.hidden_parts;
-        if (draw == &views::DrawDiagram && shot.has_client_lanes)
+        if (draw == &views::DrawPicture<views::DrawDiagram> && shot.has_client_lanes)
             std::erase(panel.omitted_parts, raft::sim::ScreenPart::kClients);
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
@@ -946,7 +950,7 @@ class FigureLayout {
                                      panels.Bounds().max.y + theme_.spacing.tight - bounds.min.y});
         };
         if (HasLogs() && HasLegend()) {
-            draw_below(&views::DrawLogsLegend);
+            draw_below(&views::DrawPicture<views::DrawLogsLegend>);
         } else if (log_columns_.has_bare_terms) {
             DrawParagraph(panels,
                           std::string(_("The number in an entry is its term.").In(ui_.language)),

@@ -71,7 +71,7 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     // Only an answer or turning a page counts. Opening a link, or a tab that has fallen behind,
     // must neither finish a lesson nor move the student's place.
     const std::size_t page = CurrentStop(run).page;
-    const auto previous_page = std::exchange(ui.session_view_state.Of<NotedPage>().number, page);
+    const auto previous_page = std::exchange(ui.script_view_state.Of<NotedPage>().number, page);
     if (previous_page.value_or(page) == page && !has_new_answer) return;
     const std::uint64_t time = progress.Tick();
     if (is_builtin && lesson_runner.ended()) progress.completed_ids.insert(id);
@@ -85,11 +85,11 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
 }
 
 void NoteJump(views::UiState& ui) {
-    ui.session_view_state.Of<NotedPage>() = {};
+    ui.script_view_state.Of<NotedPage>() = {};
 }
 
 void NoteStartOver(views::UiState& ui) {
-    ui.session_view_state.Of<NotedPage>() = {0};
+    ui.script_view_state.Of<NotedPage>() = {0};
 }
 
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are

@@ -112,12 +112,12 @@ const Server* BusyServer(const Cluster& cluster) {
 
 // In order of preference: the selected server, the one processing an input, the one that acted last
 // (while playback is paused), the leader, S1.
-const Server& ServerToShow(const View& view) {
+const Server& ServerToShow(const PictureView& view) {
     const Cluster& cluster = view.cluster;
-    if (const Server* selected = ServerAt(cluster, view.ui.selected_target)) return *selected;
+    if (const Server* selected = ServerAt(cluster, view.input.selected_target)) return *selected;
     if (const Server* busy_server = BusyServer(cluster)) return *busy_server;
-    if (!view.app_state.playing) {
-        const raft::sim::Event* last_event = view.app_state.find_event(cluster.last_event());
+    if (!view.subject.is_playing) {
+        const raft::sim::Event* last_event = view.past.find_event(cluster.last_event());
         if (last_event != nullptr && last_event->server.has_value() &&
             cluster.Has(*last_event->server)) {
             return cluster.server(*last_event->server);
@@ -348,7 +348,7 @@ std::vector<const InternalsLine*> ChosenOf(const InternalsCard& card, std::size_
 
 class InternalsServer {
   public:
-    InternalsServer(const View& view, const Rect& area)
+    InternalsServer(const PictureView& view, const Rect& area)
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
@@ -1139,7 +1139,7 @@ class InternalsServer {
         if (clicked && button.enabled) view_.Do(button.command);
     }
 
-    const View& view_;
+    const PictureView& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
     const Server& server_;
@@ -1152,7 +1152,7 @@ class InternalsServer {
 
 }  // namespace
 
-void DrawInternals(const View& view, const Rect& area) {
+void DrawInternals(const PictureView& view, const Rect& area) {
     if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     BeginPanel("###internals", area, view.theme.panel_fill);
     InternalsServer(view, area).Draw();

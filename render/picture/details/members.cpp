@@ -81,7 +81,7 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
     return std::ranges::max_element(cluster.servers(), {}, rank)->node();
 }
 
-std::string Title(const View& view, const Node& node) {
+std::string Title(const PictureView& view, const Node& node) {
     const Index index = node.configuration_index();
     const Placeholders placeholders{{"server", view.translator.Server(node.id())},
                                     {"i", Text(index)}};
@@ -107,12 +107,12 @@ bool HaveDisjointMajorities(const std::vector<NodeId>& a, const std::vector<Node
     return needs(a) + needs(b) <= common_count;
 }
 
-float WidthOf(const View& view, Canvas& canvas, NodeId id) {
+float WidthOf(const PictureView& view, Canvas& canvas, NodeId id) {
     return TokenSize(view, canvas, view.cluster.server(id)).x + view.theme.spacing.small;
 }
 
 // Returns how many rows the servers fill at this width.
-int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, float width) {
+int RowsOf(const PictureView& view, Canvas& canvas, const std::vector<NodeId>& ids, float width) {
     int rows = 1;
     float x = 0;
     for (const NodeId id : ids) {
@@ -127,7 +127,7 @@ int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, flo
 }
 
 // Draws the servers in rows.
-void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids,
+void DrawServers(const PictureView& view, Canvas& canvas, const std::vector<NodeId>& ids,
                  const Rect& bounds, Align align) {
     const Theme& theme = view.theme;
     float total_width = 0;
@@ -147,7 +147,7 @@ void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& id
     }
 }
 
-void ExplainOver(const View& view, const std::string& id, const Rect& rect,
+void ExplainOver(const PictureView& view, const std::string& id, const Rect& rect,
                  const std::string& title, const CitedRule& rule,
                  const MsgId* extra_text = nullptr) {
     std::vector<std::string> lines{title, view.translator.Say(rule.text),
@@ -157,7 +157,7 @@ void ExplainOver(const View& view, const std::string& id, const Rect& rect,
 }
 
 // Draws the box of one voter set, with its name and its majority at the top or bottom edge.
-void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
+void DrawQuorumBox(const PictureView& view, Canvas& canvas, const Node& node,
                    const std::vector<NodeId>& voters, const MsgId& phrase, const Rect& quorum_box,
                    Color color, bool name_below) {
     const Theme& theme = view.theme;
@@ -184,7 +184,8 @@ void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
 }
 
 // Draws the voter set, or the two overlapping sets of joint consensus. Returns the bottom y.
-float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const Rect& bounds) {
+float DrawQuorumBoxes(const PictureView& view, Canvas& canvas, const Node& node,
+                      const Rect& bounds) {
     const Theme& theme = view.theme;
     const Configuration& shown_configuration = node.configuration();
     const float header_height = kHeaderHeight * theme.scale;
@@ -242,7 +243,7 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
 }
 
 // Draws a labeled group of non-voting servers. Returns the bottom y.
-float DrawGroup(const View& view, Canvas& canvas, const MsgId& phrase, const CitedRule& rule,
+float DrawGroup(const PictureView& view, Canvas& canvas, const MsgId& phrase, const CitedRule& rule,
                 const std::vector<NodeId>& ids, const Rect& bounds) {
     if (ids.empty()) return bounds.min.y;
     const Theme& theme = view.theme;
@@ -265,7 +266,7 @@ float DrawGroup(const View& view, Canvas& canvas, const MsgId& phrase, const Cit
 
 class Notes {
   public:
-    Notes(const View& view, const Node& node, const Rect& bounds)
+    Notes(const PictureView& view, const Node& node, const Rect& bounds)
         : view_(view), node_(node), width_(bounds.width() - 14 * view.theme.scale) {}
 
     void Draw() {
@@ -438,7 +439,7 @@ class Notes {
              placeholders, kLatestConfigurationRule);
     }
 
-    const View& view_;
+    const PictureView& view_;
     const Node& node_;
     float width_ = 0;  // Excludes the scrollbar.
     Vec2 cursor_{};
@@ -447,8 +448,8 @@ class Notes {
 
 }  // namespace
 
-void DrawMembers(const View& view, const Rect& area) {
-    if (view.app_state.narration.asks_about_commit && !view.Shows(raft::sim::ScreenPart::kCommit))
+void DrawMembers(const PictureView& view, const Rect& area) {
+    if (view.subject.asks_about_commit && !view.Shows(raft::sim::ScreenPart::kCommit))
         return DrawHiddenByQuestion(view, "###members", area);
     if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     const Theme& theme = view.theme;

@@ -208,14 +208,14 @@ std::vector<Vec2> RolesArch(Vec2 from, Vec2 to, Vec2 control_offset) {
 // Draws the states in a row, with forward transitions above and backward transitions below.
 class RoleMachine {
   public:
-    RoleMachine(const View& view, const Rect& area)
+    RoleMachine(const PictureView& view, const Rect& area)
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
           panel_(area),
           area_(area.Inset(view.theme.spacing.small)),
-          counts_(view.SessionViewState<RoleCounts>()) {
-        CountRoles(counts_, view.app_state.history);
+          counts_(view.ScriptViewState<RoleCounts>()) {
+        CountRoles(counts_, view.past.history);
         shows_pre_candidate_ = view.cluster.options().node.prevote != raft::PreVote::kOff ||
                                CountOf(RoleTransition::kStartPreVote).occurrences > 0;
         shows_learner_ = CountOf(RoleTransition::kPromote).occurrences > 0 ||
@@ -229,12 +229,12 @@ class RoleMachine {
             newest_event = event;
             last_transition_ = transition;
         }
-        if (!view.style.shows_role_history) last_transition_.reset();
+        if (view.style.is_for_newcomers) last_transition_.reset();
     }
 
     void Draw() {
         const bool has_room = area_.height() >= Px(kEmptyStripMinHeight);
-        if ((view_.style.shows_role_history && has_room) || shows_learner_ ||
+        if ((!view_.style.is_for_newcomers && has_room) || shows_learner_ ||
             !SlotsOn(DisplayRole::kDown).empty())
             DrawStrips();
         DrawRow();
@@ -273,7 +273,7 @@ class RoleMachine {
                                  : transition == RoleTransition::kRestart ? SummaryKind::kRestart
                                  : is_membership_change                   ? SummaryKind::kLog
                                                                           : SummaryKind::kRole;
-        count.event = EventStartingBand(view_.app_state.history, count.last_band,
+        count.event = EventStartingBand(view_.past.history, count.last_band,
                                         count.previous_band_event, count.last_slot, kind);
         if (count.event == 0) count.event = count.last_band.previous_event;
         return count.event;
@@ -350,7 +350,7 @@ class RoleMachine {
         const float tokens_width = SlotsOn(role).empty() ? 0 : Px(34);
         for (const RoleTransition transition : transitions) {
             // These labels have no arrows, so they mean something only as counters or links.
-            if (!view_.style.shows_role_history && !view_.style.shows_controls) break;
+            if (view_.style.is_for_newcomers && !view_.style.shows_controls) break;
             const bool highlighted = last_transition_ == transition;
             const std::string label = BriefOf(transition);
             const TextStyle label_style{InkOf(transition, false), theme_.font_size.tiny,
@@ -420,7 +420,7 @@ class RoleMachine {
     }
     [[nodiscard]] std::string TimesOf(RoleTransition transition) const {
         const std::size_t times = CountOf(transition).occurrences;
-        return times == 0 || !view_.style.shows_role_history ? "" : "×" + std::to_string(times);
+        return times == 0 || view_.style.is_for_newcomers ? "" : "×" + std::to_string(times);
     }
     [[nodiscard]] std::string BriefOf(RoleTransition transition) const {
         const std::string times = TimesOf(transition);
@@ -687,11 +687,11 @@ class RoleMachine {
             0.5F) {
             at = fraction;
         }
-        if (at != fraction) view_.ui.needs_another_frame = true;
+        if (at != fraction) view_.memory.needs_another_frame = true;
         return panel_.min + Vec2{at.x * width, at.y * height};
     }
 
-    const View& view_;
+    const PictureView& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
     Rect panel_;
@@ -707,7 +707,7 @@ class RoleMachine {
 
 }  // namespace
 
-void DrawRoles(const View& view, const Rect& area) {
+void DrawRoles(const PictureView& view, const Rect& area) {
     if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     BeginPanel("###roles", area, view.theme.panel_fill);
     RoleMachine(view, area).Draw();

@@ -18,14 +18,14 @@ namespace {
 using raft::Index;
 using raft::sim::Server;
 
-std::vector<const Server*> ShownServers(const View& view) {
+std::vector<const Server*> ShownServers(const PictureView& view) {
     std::vector<const Server*> servers;
     for (const Slot slot : ShownSlots(view)) servers.push_back(&view.cluster.servers()[slot]);
     return servers;
 }
 
 // Returns the last index that no log has an entry for, because all have compacted or omitted it.
-Index LastCompactedIndex(const View& view) {
+Index LastCompactedIndex(const PictureView& view) {
     std::optional<Index> index;
     for (const Server* server : ShownServers(view)) {
         const raft::Log& log = server->node().log();
@@ -61,37 +61,34 @@ void AddEnds(const raft::sim::ScreenTargets& targets, std::vector<Index>& indexe
 }
 
 // Returns the indexes that the user has selected, and those that a text or a mark refers to.
-std::vector<Index> MentionedIndexes(const View& view) {
-    const AppState& app_state = view.app_state;
+std::vector<Index> MentionedIndexes(const PictureView& view) {
     std::vector<Index> indexes;
-    if (const Target& target = view.ui.selected_target;
+    if (const Target& target = view.input.selected_target;
         target.kind == TargetKind::kEntry && view.IsSelected(target))
         indexes.push_back(target.secondary_id);
-    for (const Target& target : app_state.narration.selected_targets) {
+    for (const Target& target : view.subject.picked_targets) {
         if (target.kind == TargetKind::kEntry) indexes.push_back(target.secondary_id);
     }
-    AddEnds(app_state.narration.highlighted_targets, indexes);
-    for (const raft::sim::Annotation* annotation : view.Annotations()) {
+    AddEnds(view.subject.highlighted_targets, indexes);
+    for (const raft::sim::Annotation* annotation : view.subject.annotations) {
         AddEnds(annotation->targets, indexes);
         AddEnds(annotation->arrow_targets, indexes);
     }
     // Without a sentence for the step, the headline tells the state.
-    if (app_state.step == nullptr || app_state.step->sentence.empty()) {
+    if (view.subject.step == nullptr || view.subject.step->sentence.empty()) {
         for (const Server* server : ShownServers(view)) {
             if (server->up() && server->node().leading() != nullptr)
                 indexes.push_back(
                     raft::explain::StrandedIndex(view.cluster.simulation(), server->node()));
         }
     }
-    const raft::explain::IndexRange named = app_state.step != nullptr ? app_state.step->entries
-                                            : view.InPlay() ? app_state.latest_milestone->entries()
-                                                            : raft::explain::IndexRange{};
+    const raft::explain::IndexRange named = view.subject.named_entries;
     indexes.insert(indexes.end(), {named.last, named.first});
     return indexes;
 }
 
 // Returns the indexes that explain the state of the logs, the most important first. Some may be 0.
-std::vector<Index> KeyIndexes(const View& view) {
+std::vector<Index> KeyIndexes(const PictureView& view) {
     std::vector<Index> indexes;
     if (const auto comparison = ComparisonInFocus(view))
         indexes.insert(indexes.end(),
@@ -152,7 +149,7 @@ void CloseGaps(std::vector<LogColumn>& columns) {
 
 }  // namespace
 
-std::set<Index> FirstConflicts(const View& view) {
+std::set<Index> FirstConflicts(const PictureView& view) {
     const std::vector<const Server*> servers = ShownServers(view);
     const auto log_end = [](const Server* server) { return server->node().log().last(); };
     const auto most_up_to_date = std::ranges::max_element(servers, {}, log_end);
@@ -163,7 +160,7 @@ std::set<Index> FirstConflicts(const View& view) {
     return conflicts;
 }
 
-std::set<Index> IndexesForCells(const View& view, Index last, std::size_t count) {
+std::set<Index> IndexesForCells(const PictureView& view, Index last, std::size_t count) {
     const Index compacted = LastCompactedIndex(view);
     std::set<Index> cells;
     const auto add = [&](Index index) {
@@ -184,7 +181,7 @@ std::vector<LogColumn> EqualColumns(Index first, Index count, float pitch) {
     return columns;
 }
 
-std::vector<LogColumn> ColumnsWithBands(const View& view, Index first, Index last,
+std::vector<LogColumn> ColumnsWithBands(const PictureView& view, Index first, Index last,
                                         std::size_t slot_count, float pitch) {
     // The number of cells is fixed, so that a new entry moves no cell to the right.
     const std::set<Index> cells = IndexesForCells(view, last, slot_count - slot_count / 3);

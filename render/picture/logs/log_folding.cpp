@@ -27,7 +27,7 @@ enum class FoldLoss : std::uint8_t {
 
 class LogFolder {
   public:
-    LogFolder(const View& view, Canvas& metrics, const LogScene& scene)
+    LogFolder(const PictureView& view, Canvas& metrics, const LogScene& scene)
         : view_(view), metrics_(metrics), scene_(scene) {
         for (const Slot slot : ShownSlots(view)) {
             const raft::sim::Server& server = view.cluster.servers()[slot];
@@ -210,7 +210,7 @@ class LogFolder {
         return columns;
     }
 
-    const View& view_;
+    const PictureView& view_;
     Canvas& metrics_;
     const LogScene& scene_;
     LogColumns& shared_ = *view_.style.shared_log_columns;
@@ -223,7 +223,7 @@ class LogFolder {
 
 }  // namespace
 
-void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene) {
+void FoldColumns(const PictureView& view, Canvas& metrics, float right, LogScene& scene) {
     LogFolder folder(view, metrics, scene);
     LogRowLayout& row = scene.row;
     row.columns = folder.Run(right - row.top_left.x);

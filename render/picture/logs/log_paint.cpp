@@ -32,12 +32,11 @@ constexpr float kStateRuleIndent = 0.3F;  // Of the vertical line in the column 
 
 // Points at the entries of `log` before index `end` that the page is about, or else at those that
 // are selected. Neighbors that the page is about share one pointer.
-void PointAtEntries(const View& view, Canvas& canvas, const PlacedLog& log, Index end,
+void PointAtEntries(const PictureView& view, Canvas& canvas, const PlacedLog& log, Index end,
                     bool at_subjects) {
-    const Narration& page = view.app_state.narration;
     // A band has many ribs, and usually nothing is pointed at.
-    if (page.highlighted_targets.entries.empty() && page.selected_targets.empty() &&
-        view.ui.selected_target.kind != TargetKind::kEntry)
+    if (view.subject.highlighted_targets.entries.empty() && view.subject.picked_targets.empty() &&
+        view.input.selected_target.kind != TargetKind::kEntry)
         return;
     const LogRowLayout& row = log.row_layout;
     const float margin = Clamp(row.cell_height * 0.05F, 2 * view.theme.scale, 4 * view.theme.scale);
@@ -61,7 +60,7 @@ void PointAtEntries(const View& view, Canvas& canvas, const PlacedLog& log, Inde
 }
 
 // Returns what to call the `lost` entries of a log, from the most complete name to the shortest.
-std::vector<std::string> NamesOfLostEntries(const View& view, const raft::Log& earlier_log,
+std::vector<std::string> NamesOfLostEntries(const PictureView& view, const raft::Log& earlier_log,
                                             const std::vector<Index>& lost, bool has_commands) {
     constexpr std::size_t kNamedMax = 3;
     std::vector<std::string> names;
@@ -82,7 +81,8 @@ std::vector<std::string> NamesOfLostEntries(const View& view, const raft::Log& e
 }
 
 // Says where `log` ends if no heading does, because its last entry is in a band.
-void DrawEndNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+void DrawEndNote(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                 const PlacedLog& log) {
     const LogRowLayout& row = log.row_layout;
     const raft::Log& entries = log.server->node().log();
     if (entries.empty() || !IsInBand(row, entries.last_index())) return;
@@ -96,7 +96,8 @@ void DrawEndNote(const View& view, Canvas& canvas, const LogScene& scene, const 
 
 // Names the entries that `log` has just lost, after its last entry: "← replaced x=2". If other
 // entries lie in between, the red corner of the replacement takes the place of the arrow.
-void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+void DrawLossNote(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                  const PlacedLog& log) {
     const LogRowLayout& row = log.row_layout;
     const raft::Log& current = log.server->node().log();
     const std::vector<Index> lost = row.earlier.LostIndexes(current);
@@ -148,7 +149,8 @@ void DrawLossNote(const View& view, Canvas& canvas, const LogScene& scene, const
 }
 
 // A leader's head is solid, and a stale leader's has a rim, like their discs in the cluster.
-void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log) {
+void DrawRowHead(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                 const PlacedLog& log) {
     const Theme& theme = view.theme;
     const Server& server = *log.server;
     RowHeadStyle style = scene.head_style;
@@ -194,7 +196,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
 }
 
 // Like `DrawRowHead`, without icons: the name and term, and below them any role except follower.
-void DrawLabeledRowHead(const View& view, Canvas& canvas, const LogScene& scene,
+void DrawLabeledRowHead(const PictureView& view, Canvas& canvas, const LogScene& scene,
                         const PlacedLog& log) {
     const Theme& theme = view.theme;
     const Server& server = *log.server;
@@ -238,14 +240,12 @@ void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size) {
 }
 
 // Returns nextIndex, followed by the values from which rejections have lowered it, latest first.
-std::vector<Index> NextIndexTrail(const View& view, raft::NodeId leader,
+std::vector<Index> NextIndexTrail(const PictureView& view, raft::NodeId leader,
                                   const raft::Progress& progress) {
     constexpr std::size_t kEventsMax = 600;  // Bounds the search in a busy cluster.
     std::vector<Index> trail{progress.next_index};
-    if (progress.state != raft::ProgressState::kProbe ||
-        &view.cluster != &view.app_state.history.cluster())
-        return trail;
-    const auto& events = view.app_state.recent_events.major_events();
+    if (progress.state != raft::ProgressState::kProbe || !view.KnowsPast()) return trail;
+    const auto& events = view.past.recent_events.major_events();
     for (std::size_t age = 1; age <= std::min(events.size(), kEventsMax); ++age) {
         const raft::sim::Event& event = events[events.size() - age];
         if (event.server != leader) continue;
@@ -281,7 +281,7 @@ void DrawTrail(Canvas& canvas, const Theme& theme, const LogRowLayout& row,
 
 // Draws both marks as large as the strip allows, each above its name and value, and the steps by
 // which nextIndex has moved back.
-void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene,
+void DrawLabeledProgress(const PictureView& view, Canvas& canvas, const LogScene& scene,
                          const LogRowLayout& row, const raft::Progress& progress) {
     constexpr float kBothLabelsWidth = 14;  // In multiples of `size`.
     const Theme& theme = view.theme;
@@ -333,8 +333,8 @@ void DrawNamedNextIndex(const Theme& theme, Canvas& canvas, const LogScene& scen
 
 // Draws the leader's matchIndex and nextIndex for a server below its log. Column `crossed_index`
 // has no label, because the line of a comparison runs there.
-void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const PlacedLog& log,
-                  std::optional<Index> crossed_index) {
+void DrawProgress(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                  const PlacedLog& log, std::optional<Index> crossed_index) {
     const Theme& theme = view.theme;
     const LogRowLayout& row = log.row_layout;
     if (view.style.labels_in_place) {
@@ -391,7 +391,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
 }
 
 // Draws one row. Returns the result of `DrawLog`.
-std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
+std::size_t DrawLogRow(const PictureView& view, Canvas& canvas, const LogScene& scene,
                        const PlacedLog& placed_log, std::optional<Index> crossed_index) {
     const LogRowLayout& row = placed_log.row_layout;
     const raft::Node& node = placed_log.server->node();
@@ -411,7 +411,7 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
 
 // Draws the slots after the end of a log, and below its entries that are still growing. They are
 // one strip if they include a band, or if a note is written on them.
-void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
+void DrawEmptySlots(const PictureView& view, Canvas& canvas, const LogScene& scene,
                     const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
     const raft::Log& log = placed_log.server->node().log();
@@ -431,7 +431,7 @@ void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
 }
 
 // Highlights the entries that have changed. Those of neighboring rows share one rim.
-void HighlightLogChanges(const View& view, Canvas& canvas, const LogScene& scene) {
+void HighlightLogChanges(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const Theme& theme = view.theme;
     const float height = scene.row.cell_height;
     const float margin = Clamp(height * 0.14F, 3 * theme.scale, 7 * theme.scale);
@@ -455,7 +455,7 @@ void HighlightLogChanges(const View& view, Canvas& canvas, const LogScene& scene
 }
 
 // Draws what lies behind the entries: the shading of rows, the empty slots and the highlights.
-void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene) {
+void DrawRowBackgrounds(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const Vec2 margin{scene.is_in_window ? view.theme.spacing.tight : 0,
                       std::min(scene.gap() * 0.4F, scene.font_size / 3)};
     for (const PlacedLog& log : scene.logs) {
@@ -473,7 +473,7 @@ void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene)
 
 // Draws a partition between the rows if the rows of each side are adjacent. Returns whether they
 // are.
-bool DrawPartitionInLogs(const View& view, Canvas& canvas, const LogScene& scene) {
+bool DrawPartitionInLogs(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     if (sides.empty()) return true;
     std::set<std::size_t> seen_sides;
@@ -503,7 +503,7 @@ bool DrawPartitionInLogs(const View& view, Canvas& canvas, const LogScene& scene
 }
 
 // Returns a line for each fault of the network that the rows do not show.
-std::vector<std::string> CutTexts(const View& view, bool shows_partition) {
+std::vector<std::string> CutTexts(const PictureView& view, bool shows_partition) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     std::vector<std::string> texts;
     for (const Slot from : ShownSlots(view)) {
@@ -531,7 +531,8 @@ std::vector<std::string> CutTexts(const View& view, bool shows_partition) {
 }
 
 // Draws the bracket of the committed prefix, from y = `top`.
-void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene, float top) {
+void DrawCommittedPrefix(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                         float top) {
     const Theme& theme = view.theme;
     const float left = CellRect(theme, scene.row, scene.row.first_index).min.x;
     const float right = CellRect(theme, scene.row, scene.committed_index).max.x;
@@ -546,7 +547,8 @@ void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene
 
 // Draws each running server's commitIndex as a bar, and labels the bottom one at y = `top`. If a
 // line to that bar would cross tallies or a crashed server, the label has a sample bar instead.
-void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& scene, float top) {
+void DrawLabeledCommitIndexes(const PictureView& view, Canvas& canvas, const LogScene& scene,
+                              float top) {
     const Theme& theme = view.theme;
     std::optional<Vec2> end;
     for (const PlacedLog& log : scene.logs) {
@@ -573,7 +575,7 @@ void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& 
 }
 
 // Draws the committed prefix, partitions and cut links, between the rows and below them.
-void DrawMarksOfCluster(const View& view, Canvas& canvas, const LogScene& scene) {
+void DrawMarksOfCluster(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     if (scene.logs.empty()) return;
     const float line_height = scene.font_size * 1.5F;
     float top = scene.logs.back().row_layout.top_left.y + scene.row.row_pitch + 2;
@@ -628,8 +630,8 @@ std::vector<StateLine> StateLines(Canvas& canvas, const Server& server, const Te
 }
 
 // Draws `line` around `center`, and highlights the values of `server` that are new.
-void DrawStateLine(const View& view, Canvas& canvas, const Server& server, const StateLine& line,
-                   Vec2 center, const TextStyle& style, float width) {
+void DrawStateLine(const PictureView& view, Canvas& canvas, const Server& server,
+                   const StateLine& line, Vec2 center, const TextStyle& style, float width) {
     const std::string text = raft::Join(line, " ");
     const float text_width = canvas.MeasureText(text, style).x;
     const bool has_changed = HasStateChanged(view, server);
@@ -649,7 +651,7 @@ void DrawStateLine(const View& view, Canvas& canvas, const Server& server, const
 }
 
 // Draws the column of state machines, each in the row of the log that it executes.
-void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) {
+void DrawStateMachines(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const Theme& theme = view.theme;
     if (scene.logs.empty()) return;
     NoteShown(view, LegendMark::kStateColumn);
@@ -688,7 +690,7 @@ void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) 
 
 }  // namespace
 
-void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
+void PaintLogHeader(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const Theme& theme = view.theme;
     if (scene.title.height() > 0) {
         canvas.Text({scene.left, scene.title.min.y + scene.title.height() * 0.65F},
@@ -711,7 +713,7 @@ void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
         fits ? name : view.Say(_("State", "a narrow column for the state machine")), style);
 }
 
-std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene) {
+std::size_t PaintLogRows(const PictureView& view, Canvas& canvas, const LogScene& scene) {
     const std::optional<LogComparison>& comparison = scene.comparison;
     DrawRowBackgrounds(view, canvas, scene);
     std::size_t truncated_count = 0;
@@ -728,7 +730,7 @@ std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene
     return truncated_count;
 }
 
-void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right) {
+void PaintLogFooter(const PictureView& view, Canvas& canvas, const LogScene& scene, float right) {
     constexpr float kWantedWidth = 42;  // Of the footer's line, in font sizes.
     DrawTallies(view, canvas, scene.tallies, scene.tally_box, scene.tally_line_count);
     if (scene.footer.height() <= 0) return;
@@ -741,7 +743,7 @@ void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, flo
         DrawLogsKey(view, canvas, start, right, scene.font_size, scene.used_marks, /*wraps=*/false);
 }
 
-void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
+void DrawLogsKey(const PictureView& view, Canvas& canvas, Vec2 start, float right, float size,
                  const LogColumns& used_marks, bool wraps) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.text_muted, size};

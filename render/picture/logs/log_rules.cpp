@@ -41,7 +41,7 @@ bool StillHas(const raft::Log& log, raft::EntryId id) {
     return log.Matches(id) || id.index < log.base().index;
 }
 
-std::optional<Index> IndexInSender(const View& view, raft::NodeId sender, raft::EntryId id) {
+std::optional<Index> IndexInSender(const PictureView& view, raft::NodeId sender, raft::EntryId id) {
     if (!view.cluster.Has(sender) || !StillHas(view.cluster.server(sender).node().log(), id))
         return std::nullopt;
     return id.index;
@@ -81,7 +81,7 @@ MsgId AppendOutcome(const raft::AppendJudged& append, const raft::Log& log) {
     return {};
 }
 
-void AddDeletion(const View& view, std::span<const Event* const> events,
+void AddDeletion(const PictureView& view, std::span<const Event* const> events,
                  LogComparison& comparison) {
     for (const Event* event : events) {
         const auto* change = raft::sim::NodeEventAs<raft::LogChanged>(*event);
@@ -100,7 +100,7 @@ void AddDeletion(const View& view, std::span<const Event* const> events,
     }
 }
 
-std::optional<LogComparison> ComparisonOf(const View& view, const Server& follower,
+std::optional<LogComparison> ComparisonOf(const PictureView& view, const Server& follower,
                                           const raft::AppendJudged& append,
                                           std::span<const Event* const> events) {
     using enum raft::AppendVerdict;
@@ -129,7 +129,7 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& follow
     return comparison;
 }
 
-std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
+std::optional<LogComparison> ComparisonOf(const PictureView& view, const Server& voter,
                                           const raft::VoteJudged& vote, const raft::BugSet& bugs) {
     using enum raft::VoteVerdict;
     const raft::EntryId candidate_last_log = vote.candidacy.last_log_id;
@@ -168,9 +168,9 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
 
 // Returns whether `comparison` has passed in a step that changed other receivers too. Drawing only
 // this one would suggest that it is special.
-bool IsOneOfMany(const View& view, const std::optional<LogComparison>& comparison) {
+bool IsOneOfMany(const PictureView& view, const std::optional<LogComparison>& comparison) {
     if (!comparison || comparison->check_result != VoteResponse::kYes ||
-        view.app_state.step == nullptr)
+        view.subject.step == nullptr)
         return false;
     return std::ranges::any_of(view.cluster.servers(), [&](const Server& server) {
         const Server* const earlier = ServerBeforeStep(view, server.id());
@@ -200,7 +200,7 @@ std::optional<Rect> OutlineOf(const Theme& theme, const PlacedLog& log, Index in
 }
 
 // Outlines the slot `index` of `log` in `box`. The outline of a dashed entry stays dashed.
-void OutlineSlot(const View& view, Canvas& canvas, const PlacedLog& log, Index index,
+void OutlineSlot(const PictureView& view, Canvas& canvas, const PlacedLog& log, Index index,
                  const Rect& box, Stroke stroke) {
     if (IsDashed(view, log.server->node(), index)) {
         stroke.dash_length = view.theme.normal_stroke * 4;
@@ -213,20 +213,20 @@ void OutlineSlot(const View& view, Canvas& canvas, const PlacedLog& log, Index i
 
 // Returns the log from which `deletion` removed entries, or null. Events do not record those, so
 // this replays the history, once for each deletion.
-const raft::Log* LogBeforeDeletion(const View& view, const Event& deletion) {
+const raft::Log* LogBeforeDeletion(const PictureView& view, const Event& deletion) {
     struct Replayed {
         std::array<std::uint64_t, 3> key{};
         std::optional<raft::Log> log{};
     };
-    raft::sim::History& history = view.app_state.history;
-    Replayed& cache = view.SessionViewState<std::map<raft::NodeId, Replayed>>()[*deletion.server];
+    raft::sim::History& history = view.past.history;
+    Replayed& cache = view.ScriptViewState<std::map<raft::NodeId, Replayed>>()[*deletion.server];
     const std::array<std::uint64_t, 3> key{deletion.id, history.jump_count(),
                                            history.restart_count()};
     if (cache.key == key) return cache.log ? &*cache.log : nullptr;
     // Dragging the timeline passes many deletions, and must stay smooth.
     if (ImGui::IsAnyItemActive()) return nullptr;
     cache = {key};
-    const EventId first_id = EventsOfInput(view.app_state.recent_events, deletion).front()->id;
+    const EventId first_id = EventsOfInput(view.past.recent_events, deletion).front()->id;
     const Index last_index = raft::sim::NodeEventAs<raft::LogChanged>(deletion)->last_changed_index;
     // The delivery, and the command that caused it, may belong to the same step as the deletion.
     for (EventId events_back = 1; events_back <= 3 && events_back < first_id; ++events_back) {
@@ -241,10 +241,10 @@ const raft::Log* LogBeforeDeletion(const View& view, const Event& deletion) {
 }
 
 // Returns the time after which a deletion is still shown.
-Micros LossHorizon(const View& view) {
+Micros LossHorizon(const PictureView& view) {
     constexpr Micros kStillDuration = 250 * raft::sim::kMillisecond;
     const std::optional<Micros> duration = FinishedDuration(view);
-    const std::optional<Micros> previous_page_time = view.app_state.narration.previous_page_time;
+    const std::optional<Micros> previous_page_time = view.subject.previous_page_time;
     const Micros now = view.cluster.now();
     if (!duration && previous_page_time) return std::min(*previous_page_time, now - 1);
     return now - duration.value_or(kStillDuration);
@@ -312,27 +312,27 @@ std::optional<LogConflict> AppliedConflictAt(const raft::sim::Cluster& cluster, 
 
 }  // namespace
 
-bool IsAnnotatedFigure(const View& view) {
+bool IsAnnotatedFigure(const PictureView& view) {
     return view.style.shared_log_columns != nullptr && !view.report->annotations.empty();
 }
 
-std::optional<LogComparison> ComparisonInFocus(const View& view) {
-    const Event* const focus = view.app_state.focused_event;
+std::optional<LogComparison> ComparisonInFocus(const PictureView& view) {
+    const Event* const focus = view.subject.focused_event;
     const raft::sim::Cluster& cluster = view.cluster;
-    if (focus == nullptr || AsksQuestion(view) || !cluster.Knows(Knowledge::kInternals) ||
-        &cluster != &view.app_state.history.cluster() || !focus->server ||
-        !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
+    if (focus == nullptr || view.subject.has_question || !cluster.Knows(Knowledge::kInternals) ||
+        !view.KnowsPast() || !focus->server || !cluster.Has(*focus->server) ||
+        IsHidden(view, *focus->server))
         return std::nullopt;
     const bool is_past = cluster.now() - focus->at > cluster.options().latency.high;
     if (is_past && !view.style.focuses_past_messages) return std::nullopt;
     const bool hides_checks = !view.style.shows_all_checks;
     const Server& receiver = cluster.server(*focus->server);
-    const std::vector<const Event*> events = EventsOfInput(view.app_state.recent_events, *focus);
+    const std::vector<const Event*> events = EventsOfInput(view.past.recent_events, *focus);
     for (const Event* event : events) {
         const auto* const append = raft::sim::NodeEventAs<raft::AppendJudged>(*event);
         if (append != nullptr && !OmitsField(view, raft::sim::RpcField::kPrevLogIndex)) {
             // A page that points at other servers is about another check.
-            const auto& subjects = view.app_state.narration.highlighted_targets.servers;
+            const auto& subjects = view.subject.highlighted_targets.servers;
             const auto takes_part = [&](raft::NodeId id) {
                 return id == receiver.id() || id == append->leader;
             };
@@ -352,7 +352,7 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
     return std::nullopt;
 }
 
-void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
+void DrawComparison(const PictureView& view, Canvas& canvas, const LogComparison& comparison,
                     std::span<const PlacedLog> logs, float gap, float index_zero_width) {
     const Theme& theme = view.theme;
     const auto log_of = [&](raft::NodeId id) {
@@ -404,7 +404,7 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
     NoteShown(view, LegendMark::kComparison);
 }
 
-void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
+void DrawComparisonText(const PictureView& view, Canvas& canvas, const LogComparison& comparison,
                         Vec2 start, float right, float font_size) {
     const Theme& theme = view.theme;
     DrawAnswer(canvas, theme, comparison.check_result, start + Vec2{font_size / 2, 0}, font_size);
@@ -427,7 +427,7 @@ void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& c
     DrawEllipsized(canvas, start, comparison.outcome_text, style, right - start.x);
 }
 
-std::vector<EarlierLog> EarlierLogsOf(const View& view) {
+std::vector<EarlierLog> EarlierLogsOf(const PictureView& view) {
     constexpr std::size_t kEventsMax = 2000;  // Bounds the search in a busy cluster.
     const raft::sim::Cluster& cluster = view.cluster;
     std::vector<EarlierLog> logs(cluster.servers().size());
@@ -440,10 +440,9 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
         return logs;
     }
     // A question on the first page may ask what has happened before it.
-    const bool hides_past = AsksQuestion(view) && !view.app_state.narration.previous_page_time;
-    if (&cluster != &view.app_state.history.cluster() || IsAnnotatedFigure(view) || hides_past)
-        return logs;
-    const auto& events = view.app_state.recent_events.major_events();
+    const bool hides_past = view.subject.has_question && !view.subject.previous_page_time;
+    if (!view.KnowsPast() || IsAnnotatedFigure(view) || hides_past) return logs;
+    const auto& events = view.past.recent_events.major_events();
     const Micros horizon = LossHorizon(view);
     const auto oldest =
         events.rbegin() + static_cast<std::ptrdiff_t>(std::min(events.size(), kEventsMax));
@@ -460,9 +459,9 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
     return logs;
 }
 
-std::optional<LogConflict> ConflictIn(const View& view, const LogRowLayout& row) {
+std::optional<LogConflict> ConflictIn(const PictureView& view, const LogRowLayout& row) {
     const raft::sim::Cluster& cluster = view.cluster;
-    if (cluster.violations().empty() || view.IsQuestionOpen() || IsAnnotatedFigure(view))
+    if (cluster.violations().empty() || view.subject.is_question_open || IsAnnotatedFigure(view))
         return std::nullopt;
     for (Index index = row.first_index; index < row.first_index + row.column_count;
          index = NextColumn(row, index)) {
@@ -488,7 +487,7 @@ std::optional<LogConflict> ConflictIn(const View& view, const LogRowLayout& row)
     return std::nullopt;
 }
 
-void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
+void DrawConflict(const PictureView& view, Canvas& canvas, const LogConflict& conflict,
                   std::span<const PlacedLog> logs) {
     const Theme& theme = view.theme;
     const Stroke stroke{theme.alarm, theme.normal_stroke * 1.5F};

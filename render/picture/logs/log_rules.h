@@ -36,24 +36,24 @@ struct LogComparison {
 
 // Returns whether the script annotates the figure being drawn. The marks in this file would compete
 // with the annotations, and are then omitted, except for the changes between panels.
-[[nodiscard]] bool IsAnnotatedFigure(const View& view);
+[[nodiscard]] bool IsAnnotatedFigure(const PictureView& view);
 
 // Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
 // receiver's log no longer shows it, or if it could give away an answer.
-[[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);
+[[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const PictureView& view);
 
 // Outlines the two entries in `logs`, joins them, and puts the verdict on the receiver's. `gap` is
 // the free height above a row, and `index_zero_width` the width of the slot for index 0.
-void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
+void DrawComparison(const PictureView& view, Canvas& canvas, const LogComparison& comparison,
                     std::span<const PlacedLog> logs, float gap, float index_zero_width);
 // Describes `comparison` on one line at font size `font_size`, from `start` to at most x = `right`.
-void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
+void DrawComparisonText(const PictureView& view, Canvas& canvas, const LogComparison& comparison,
                         Vec2 start, float right, float font_size);
 
 // Returns, by slot, the earlier logs against which the rows show their changes: those of
 // `FigurePanel::earlier_cluster`, or else each log before its latest deletion, if that happened a
 // moment ago or since the previous page. The pointers are valid until the next frame.
-[[nodiscard]] std::vector<EarlierLog> EarlierLogsOf(const View& view);
+[[nodiscard]] std::vector<EarlierLog> EarlierLogsOf(const PictureView& view);
 
 // The column in which the logs show a safety violation.
 struct LogConflict {
@@ -63,9 +63,10 @@ struct LogConflict {
 };
 
 // Returns the first column of `row` that still shows a reported violation, if any.
-[[nodiscard]] std::optional<LogConflict> ConflictIn(const View& view, const LogRowLayout& row);
+[[nodiscard]] std::optional<LogConflict> ConflictIn(const PictureView& view,
+                                                    const LogRowLayout& row);
 // Outlines the slots of `conflict` in `logs`, and joins them with a "not equal" sign.
-void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
+void DrawConflict(const PictureView& view, Canvas& canvas, const LogConflict& conflict,
                   std::span<const PlacedLog> logs);
 
 }  // namespace render::views

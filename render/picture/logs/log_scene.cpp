@@ -46,14 +46,13 @@ constexpr float kPrintedRowGap = 2.5F;
 constexpr float kPrintedStripHeight = 9;  // For the marks of matchIndex and nextIndex.
 
 // Returns whether the script's page asks for matchIndex and nextIndex.
-bool AsksForProgress(const View& view) {
-    const auto& parts = view.app_state.narration.visible_parts;
-    return parts && std::ranges::count(*parts, Part::kProgress) > 0 && view.Shows(Part::kProgress);
+bool AsksForProgress(const PictureView& view) {
+    return view.subject.asks_for_progress && view.Shows(Part::kProgress);
 }
 
 // Returns the first column that `log` needs. A long snapshot gets only a few columns, and entries
 // that the script has omitted get none.
-Index FirstColumnOf(const View& view, const raft::Log& log) {
+Index FirstColumnOf(const PictureView& view, const raft::Log& log) {
     constexpr Index kSnapshotColumnsMax = 8;
     constexpr Index kSharedColumns = 3;  // Enough for the contents of the snapshot.
     const bool keeps_columns = log.base().index <= kSnapshotColumnsMax;
@@ -69,14 +68,14 @@ void NoteChanges(const Server& server, const EarlierLog& earlier, LogColumns& co
 }
 
 // Returns whether the logs are a figure in the compact style of the Raft paper.
-bool IsPaperStyle(const View& view) {
+bool IsPaperStyle(const PictureView& view) {
     const LogColumns* const shared = view.style.shared_log_columns;
     return shared != nullptr && shared->slide_size.x == 0 && SettingsOf(view).hides_commands &&
            !view.style.labels_in_place;
 }
 
 // Returns the servers whose rows are shaded, because their side of a partition has no majority.
-std::vector<raft::NodeId> ShadedServers(const View& view) {
+std::vector<raft::NodeId> ShadedServers(const PictureView& view) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     std::vector<raft::NodeId> servers;
     if (sides.empty() || !view.style.shows_majorities || IsPaperStyle(view) ||
@@ -89,7 +88,7 @@ std::vector<raft::NodeId> ShadedServers(const View& view) {
 }
 
 // Extends `columns` to the targets of a figure's annotations, and to the room for their texts.
-void MeasureAnnotations(const View& view, Canvas& metrics, LogColumns& columns) {
+void MeasureAnnotations(const PictureView& view, Canvas& metrics, LogColumns& columns) {
     constexpr float kMessageArrowWidth = 135;  // With its fields.
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.report->annotations) {
@@ -111,7 +110,7 @@ void MeasureAnnotations(const View& view, Canvas& metrics, LogColumns& columns) 
 
 // Returns the last committed index in the logs. Returns 0 if some log has an uncommitted entry at
 // or before that index, because one bracket below all logs would then be wrong.
-Index CommonCommittedIndex(const View& view) {
+Index CommonCommittedIndex(const PictureView& view) {
     Index committed_index = 0;
     Index first_uncommitted = std::numeric_limits<Index>::max();
     for (const Slot slot : ShownSlots(view)) {
@@ -127,7 +126,7 @@ Index CommonCommittedIndex(const View& view) {
 // The steps of `LogSceneOf`.
 class LogLayouter {
   public:
-    LogLayouter(const View& view, Canvas& metrics, const Rect& area, LogMotion& motion)
+    LogLayouter(const PictureView& view, Canvas& metrics, const Rect& area, LogMotion& motion)
         : view_(view), metrics_(metrics), area_(area), motion_(motion) {}
 
     [[nodiscard]] std::optional<LogScene> Run() {
@@ -431,16 +430,17 @@ class LogLayouter {
                                    rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
         const bool needs_room =
             spare_height >= -tallies_height_ || area_.height() < 5 * footer_height;
-        footer_height_ = needs_room && spare_height < footer_height && !view_.ui.logs_show_progress
-                             ? 0
-                             : footer_height;
+        footer_height_ =
+            needs_room && spare_height < footer_height && !view_.input.logs_show_progress
+                ? 0
+                : footer_height;
         // On a phone, the tallies of a lesson take the place of the key.
         if (style_.stretches_entries && !scene_.tallies.empty() && !scene_.comparison &&
             spare_height < 5 * footer_height)
             footer_height_ = 0;
         // So does a tally beyond the reserved lines, which would otherwise reshape every entry.
         if (reserved_height_ > 0 && tallies_height_ > reserved_height_ && !scene_.comparison &&
-            !view_.ui.logs_show_progress) {
+            !view_.input.logs_show_progress) {
             tallies_height_ = std::max(tallies_height_, reserved_height_ + footer_height_);
             footer_height_ = 0;
         }
@@ -679,8 +679,7 @@ class LogLayouter {
     [[nodiscard]] bool PrefersAllColumns(float count) const {
         constexpr float kShortCountMax = 13;  // Figure 7, and a column for nextIndex.
         if (style_.stretches_entries) return true;
-        const bool is_example = SettingsOf(view_).given_log_length > 0 ||
-                                view_.app_state.narration.state != Narration::State::kInactive;
+        const bool is_example = SettingsOf(view_).given_log_length > 0 || view_.subject.is_on_page;
         return count <= kShortCountMax && (is_example || FirstConflicts(view_).size() > 1);
     }
 
@@ -729,7 +728,7 @@ class LogLayouter {
     // for the bracket of a conflict.
     [[nodiscard]] float WantedMargin() const {
         const auto has_text = [](const auto* annotation) { return !annotation->text.empty(); };
-        if (std::ranges::any_of(view_.app_state.annotations, has_text))
+        if (std::ranges::any_of(view_.subject.annotations, has_text))
             return kAnnotationWidth * scene_.font_size;
         return view_.cluster.violations().empty() ? 0 : 2 * scene_.font_size;
     }
@@ -787,7 +786,7 @@ class LogLayouter {
                       has_grid || !shows_all ? (fits ? count : kBandSlotsMin) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
         // A page may be about the lost entries. Elsewhere their names must not move the columns.
-        const bool is_on_page = !has_grid || view_.app_state.narration.is_shown();
+        const bool is_on_page = !has_grid || view_.subject.has_page_text;
         const float margin_min =
             is_on_page && columns_.has_lost_entries ? kLossNoteWidth * font_size : 0;
         const float margin_width =
@@ -965,7 +964,7 @@ class LogLayouter {
         scene_.used_marks.has_progress_marks = scene_.shows_progress && !scene_.labels_progress();
     }
 
-    const View& view_;
+    const PictureView& view_;
     Canvas& metrics_;
     const Rect area_;
     LogMotion& motion_;
@@ -987,7 +986,7 @@ class LogLayouter {
 
 }  // namespace
 
-std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics, const Rect& area,
+std::optional<LogScene> LogSceneOf(const PictureView& view, Canvas& metrics, const Rect& area,
                                    LogMotion& motion) {
     motion.is_moving = false;
     return LogLayouter(view, metrics, area, motion).Run();
@@ -1001,7 +1000,7 @@ void ScrollRows(LogScene& scene, float distance) {
     });
 }
 
-void MeasureLogs(const View& view, LogColumns& columns) {
+void MeasureLogs(const PictureView& view, LogColumns& columns) {
     const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view);
     const std::vector<Slot> slots = ShownSlots(view);
     for (const Slot slot : slots) {
@@ -1021,25 +1020,26 @@ void MeasureLogs(const View& view, LogColumns& columns) {
     columns.row_count = std::max(columns.row_count, slots.size());
 }
 
-bool AreAllLogsEmpty(const View& view) {
+bool AreAllLogsEmpty(const PictureView& view) {
     return std::ranges::all_of(ShownSlots(view), [&](Slot slot) {
         return view.cluster.servers()[slot].node().log().last_index() == 0;
     });
 }
 
-std::string HeadTermText(const View& view, const LogScene& scene, const std::string& number) {
+std::string HeadTermText(const PictureView& view, const LogScene& scene,
+                         const std::string& number) {
     if (scene.is_paper_style || !view.Shows(Part::kTerms)) return "";
     return scene.head_style.stacked ? view.translator.Say(_("term {term}"), {{"term", number}})
                                     : "t" + number;
 }
 
-const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower) {
+const raft::Progress* LeaderProgressOf(const PictureView& view, raft::NodeId follower) {
     const auto leader = view.cluster.leader();
     const auto* leader_state = leader ? view.cluster.server(*leader).node().leading() : nullptr;
     return leader_state != nullptr ? leader_state->ProgressOf(follower) : nullptr;
 }
 
-std::optional<Index> NextIndexOfRepair(const View& view, raft::NodeId follower) {
+std::optional<Index> NextIndexOfRepair(const PictureView& view, raft::NodeId follower) {
     const raft::Progress* const progress = LeaderProgressOf(view, follower);
     if (progress == nullptr || !view.Shows(Part::kProgress)) return {};
     const raft::Log& leader_log = view.cluster.server(*view.cluster.leader()).node().log();
@@ -1047,7 +1047,7 @@ std::optional<Index> NextIndexOfRepair(const View& view, raft::NodeId follower) 
     return progress->next_index;
 }
 
-void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
+void AnchorRow(const PictureView& view, const LogScene& scene, const PlacedLog& log) {
     if (view.report == nullptr) return;
     const LogRowLayout& row = log.row_layout;
     const Index last_index = log.server->node().log().last_index();
@@ -1067,7 +1067,7 @@ void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
     std::set<Index> indexes;
     for (Index index = row.first_index; index < end; index = NextColumn(row, index))
         indexes.insert(index);
-    for (const raft::sim::Annotation* annotation : view.Annotations()) {
+    for (const raft::sim::Annotation* annotation : view.subject.annotations) {
         for (const auto* targets : {&annotation->targets, &annotation->arrow_targets}) {
             for (const auto& entry : targets->entries) {
                 if (entry.index >= row.first_index && entry.index < end)

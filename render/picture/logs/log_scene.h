@@ -19,7 +19,7 @@
 #include "render/picture/logs/log_rules.h"
 #include "render/picture/parts/log_row.h"
 #include "render/picture/parts/tally.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -123,26 +123,26 @@ struct LogMotion {
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
 // `PictureStyle::shared_log_columns`, extends those columns. If logs with labels in place do not
 // fit, sets `FigurePanel::fit_error` and returns nullopt.
-[[nodiscard]] std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics,
+[[nodiscard]] std::optional<LogScene> LogSceneOf(const PictureView& view, Canvas& metrics,
                                                  const Rect& area, LogMotion& motion);
 // Chooses the columns for `PictureStyle::labels_in_place`, so that the logs, their labels and the
 // state machines end at x = `right` if possible. Sets `FigurePanel::needed_width`.
-void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene);
+void FoldColumns(const PictureView& view, Canvas& metrics, float right, LogScene& scene);
 
 // ---- Cells and bands ----
 
 // Returns each index at which a log begins to conflict with the most up-to-date one.
-[[nodiscard]] std::set<raft::Index> FirstConflicts(const View& view);
+[[nodiscard]] std::set<raft::Index> FirstConflicts(const PictureView& view);
 // Returns the `count` indexes up to `last` that are most worth a cell, or all if there are fewer:
 // the selection, the ends of what a text or a mark refers to, `last`, the indexes at which the logs
 // differ, and then the newest.
-[[nodiscard]] std::set<raft::Index> IndexesForCells(const View& view, raft::Index last,
+[[nodiscard]] std::set<raft::Index> IndexesForCells(const PictureView& view, raft::Index last,
                                                     std::size_t count);
 [[nodiscard]] std::vector<LogColumn> EqualColumns(raft::Index first, raft::Index count,
                                                   float pitch);
 // Returns columns for the indexes [`first`, `last`] that fill `slot_count` times `pitch` pixels. A
 // third of that goes to bands. REQUIRES: 3 <= `slot_count` < the number of indexes.
-[[nodiscard]] std::vector<LogColumn> ColumnsWithBands(const View& view, raft::Index first,
+[[nodiscard]] std::vector<LogColumn> ColumnsWithBands(const PictureView& view, raft::Index first,
                                                       raft::Index last, std::size_t slot_count,
                                                       float pitch);
 // Moves the `shown` columns toward `target`, so that `remaining_share` of the way is left, and none
@@ -156,30 +156,32 @@ void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene
 // Moves the rows up by `distance`, and removes those that are then outside `scene.body`.
 void ScrollRows(LogScene& scene, float distance);
 // Extends the indexes and the marks in `columns` to cover the view's logs.
-void MeasureLogs(const View& view, LogColumns& columns);
+void MeasureLogs(const PictureView& view, LogColumns& columns);
 
 // Returns whether no server that is shown has an entry or a snapshot.
-[[nodiscard]] bool AreAllLogsEmpty(const View& view);
+[[nodiscard]] bool AreAllLogsEmpty(const PictureView& view);
 // Returns "term 2", or "t2" beside the name. Empty if the scene does not show terms.
-[[nodiscard]] std::string HeadTermText(const View& view, const LogScene& scene,
+[[nodiscard]] std::string HeadTermText(const PictureView& view, const LogScene& scene,
                                        const std::string& number);
 // Returns what the leader knows about `follower`; null if there is no leader, or it knows nothing.
-[[nodiscard]] const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower);
+[[nodiscard]] const raft::Progress* LeaderProgressOf(const PictureView& view,
+                                                     raft::NodeId follower);
 // Returns the leader's nextIndex for `follower` if that is shown and the follower lacks entries.
 // With `PictureStyle::labels_in_place`, no other progress is drawn.
-[[nodiscard]] std::optional<raft::Index> NextIndexOfRepair(const View& view, raft::NodeId follower);
+[[nodiscard]] std::optional<raft::Index> NextIndexOfRepair(const PictureView& view,
+                                                           raft::NodeId follower);
 // Reports where the server and the slots of `log` are, for annotations.
-void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log);
+void AnchorRow(const PictureView& view, const LogScene& scene, const PlacedLog& log);
 
 // Paints the title and the indexes.
-void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene);
+void PaintLogHeader(const PictureView& view, Canvas& canvas, const LogScene& scene);
 // Paints the rows and their marks. Returns how many commands were shortened or omitted.
-std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene);
+std::size_t PaintLogRows(const PictureView& view, Canvas& canvas, const LogScene& scene);
 // Paints the tallies, and the text of the comparison or, in a window, the key, up to x = `right`.
-void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right);
+void PaintLogFooter(const PictureView& view, Canvas& canvas, const LogScene& scene, float right);
 // Draws the key to `used_marks`, at font size `size`. Items beyond `right` go to the next line if
 // it `wraps`, and are otherwise omitted.
-void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
+void DrawLogsKey(const PictureView& view, Canvas& canvas, Vec2 start, float right, float size,
                  const LogColumns& used_marks, bool wraps);
 
 }  // namespace render::views

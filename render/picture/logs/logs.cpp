@@ -17,15 +17,15 @@ using raft::Index;
 using Part = raft::sim::ScreenPart;
 
 // Returns the logs' animation state. They animate only if the previous frame drew them in `area`.
-LogMotion& MotionOf(const View& view, const Rect& area) {
+LogMotion& MotionOf(const PictureView& view, const Rect& area) {
     struct State {
         int last_drawn_frame = -1;
         Rect area{};
         std::uint64_t restart_count = 0;
         LogMotion motion{};
     };
-    State& state = view.SessionViewState<State>();
-    const std::uint64_t restart_count = view.app_state.history.restart_count();
+    State& state = view.ScriptViewState<State>();
+    const std::uint64_t restart_count = view.past.history.restart_count();
     const bool animates = view.style.glides && state.area == area &&
                           state.last_drawn_frame == ImGui::GetFrameCount() - 1 &&
                           state.restart_count == restart_count;
@@ -40,7 +40,7 @@ LogMotion& MotionOf(const View& view, const Rect& area) {
 // The interactive parts of the logs in a window: the rows, and the link in the footer.
 class LogsWindow {
   public:
-    LogsWindow(const View& view, LogScene& scene)
+    LogsWindow(const PictureView& view, LogScene& scene)
         : view_(view), style_(view.style), theme_(view.theme), scene_(scene) {}
 
     void DrawRows() {
@@ -50,8 +50,8 @@ class LogsWindow {
         const float height = scene_.font_size / 2 + scene_.rows_height - 2;
         ImGui::InvisibleButton("###log-cells", {scene_.body.width(), std::max(height, 1.0F)});
         if (ImGui::IsItemHovered()) HandlePointer();
-        if (style_.selects_on_click) HandleSteps(height <= scene_.body.height());
-        if (style_.has_all_tab_stops && style_.shows_controls) AddTabStops();
+        if (style_.can_be_explored) HandleSteps(height <= scene_.body.height());
+        if (!style_.can_be_explored && style_.shows_controls) AddTabStops();
         ImguiCanvas canvas = WindowCanvas(view_);
         const bool omits_commands = PaintLogRows(view_, canvas, scene_) > 0;
         if (hovered_rib_) canvas.FillRect(*hovered_rib_, 0, theme_.accent);
@@ -65,7 +65,7 @@ class LogsWindow {
         Vec2 at{scene_.footer.max.x, scene_.footer.center().y};
         if (!style_.shows_controls || scene_.footer.height() <= 0) return at.x;
         if (style_.shows_detail_links && view_.Shows(Part::kProgress) && scene_.last_index > 0) {
-            bool& shows_progress = view_.ui.logs_show_progress;
+            bool& shows_progress = view_.input.logs_show_progress;
             const char* const text =
                 view_.Say(shows_progress ? _("Hide nextIndex") : _("Show nextIndex"));
             const TextStyle style{theme_.accent, scene_.font_size, FontKind::kSemiBold};
@@ -80,7 +80,7 @@ class LogsWindow {
   private:
     // Shows only the command, because an entry's usual tooltip could give an answer away.
     void DrawHoveredCommand() const {
-        const Target& target = view_.ui.hovered_target;
+        const Target& target = view_.input.hovered_target;
         if (!view_.shows_tooltips || target.kind != TargetKind::kEntry) return;
         const raft::Node& node = view_.cluster.servers()[target.id].node();
         const std::string command = CellOf(view_, node, target.secondary_id).label;
@@ -90,9 +90,9 @@ class LogsWindow {
     // Picks the server as an answer or, if the page accepts actions, opens its menu at `at`.
     void ActivateRowHead(Slot slot, Vec2 at) const {
         const Target target{TargetKind::kServer, slot, 0};
-        if (style_.selects_on_click || !style_.accepts_actions)
+        if (style_.can_be_explored || !style_.accepts_actions)
             return view_.PostIntent(Select{target});
-        view_.ui.OpenMenu(target, at);
+        view_.input.OpenMenu(target, at);
     }
 
     // Lets the keyboard pick entries, and also servers if the cluster is not shown.
@@ -122,7 +122,7 @@ class LogsWindow {
     // Selects the entry that is `distance` indexes after the selected one, or the nearest in its
     // log.
     void MoveSelection(int distance) const {
-        Target target = view_.ui.selected_target;
+        Target target = view_.input.selected_target;
         if (target.kind != TargetKind::kEntry || !view_.cluster.Has(NodeAt(target.id))) return;
         const raft::Log& log = view_.cluster.servers()[target.id].node().log();
         if (log.empty()) return;
@@ -130,7 +130,7 @@ class LogsWindow {
         target.secondary_id = Clamp(static_cast<Index>(std::max<std::int64_t>(index, 0)),
                                     log.first_index(), log.last_index());
         view_.PostIntent(Select{.target = target, .keeps_logs = true});
-        if (view_.ui.why_not_goal)
+        if (style_.is_why_not_open)
             AskWhyNot(view_.cluster.servers()[target.id], target.secondary_id);
     }
 
@@ -139,7 +139,10 @@ class LogsWindow {
     void AskWhyNot(const raft::sim::Server& server, Index index) const {
         using Kind = raft::sim::Goal::Kind;
         const raft::Log& log = server.node().log();
-        if (view_.cluster.IsCommitted(log, index)) return view_.ui.why_not_goal.reset();
+        if (view_.cluster.IsCommitted(log, index)) {
+            if (style_.is_why_not_open) view_.PostIntent(ShowWhyNot{});
+            return;
+        }
         OpenWhyNot(view_,
                    {index > log.last_index() ? Kind::kApplied : Kind::kCommit, server.id(), index});
     }
@@ -154,7 +157,7 @@ class LogsWindow {
         const ImGuiIO& io = ImGui::GetIO();
         Gesture& gesture = view_.ViewState<Gesture>();
         if (ImGui::IsItemActivated()) {
-            gesture = {.began_on_entry = view_.ui.hovered_target.kind == TargetKind::kEntry};
+            gesture = {.began_on_entry = view_.input.hovered_target.kind == TargetKind::kEntry};
         } else if (ImGui::IsItemActive() && gesture.began_on_entry) {
             gesture.distance += io.MouseDelta.x / (scene_.row.column_pitch / 2);
         } else if (ImGui::IsItemHovered()) {
@@ -165,7 +168,8 @@ class LogsWindow {
         if (scene_.has_bands() && style_.shows_controls) {
             const FocusResult focus = AddTabStop("###log-entries", scene_.body);
             if (focus.focused) steps += TakeArrowStep();
-            if (steps != 0 && focus.focused && view_.ui.selected_target.kind != TargetKind::kEntry)
+            if (steps != 0 && focus.focused &&
+                view_.input.selected_target.kind != TargetKind::kEntry)
                 return SelectLastEntry();
         }
         if (steps != 0) MoveSelection(steps);
@@ -173,7 +177,7 @@ class LogsWindow {
 
     // Selects it in the log of the selected server, or else in the first row that has entries.
     void SelectLastEntry() const {
-        const raft::sim::Server* server = ServerAt(view_.cluster, view_.ui.selected_target);
+        const raft::sim::Server* server = ServerAt(view_.cluster, view_.input.selected_target);
         for (const PlacedLog& log : scene_.logs) {
             if (server == nullptr || server->node().log().empty()) server = log.server;
         }
@@ -200,11 +204,11 @@ class LogsWindow {
         const raft::Log& log = placed_log->server->node().log();
         if (index >= log.first_index() && index <= log.last_index() &&
             !raft::sim::IsHole(log.At(index))) {
-            view_.ui.hovered_target = {TargetKind::kEntry, slot, index};
+            view_.input.hovered_target = {TargetKind::kEntry, slot, index};
             // With bands, the click may begin a drag along the log.
             if (clicked)
                 view_.PostIntent(
-                    Select{.target = view_.ui.hovered_target, .keeps_logs = scene_.has_bands()});
+                    Select{.target = view_.input.hovered_target, .keeps_logs = scene_.has_bands()});
             if (IsInBand(row, index)) {
                 const Vec2 top{CellRect(theme_, row, index).center().x, row.top_left.y};
                 hovered_rib_ = Rect{top, top + Vec2{0, row.cell_height}}.Inset(-theme_.thin_stroke);
@@ -214,20 +218,20 @@ class LogsWindow {
             AskWhyNot(*placed_log->server, index);
     }
 
-    const View& view_;
+    const PictureView& view_;
     const PictureStyle& style_;
     const Theme& theme_;
     LogScene& scene_;
     std::optional<Rect> hovered_rib_{};  // The mark on the entry of a band that is pointed at.
 };
 
-void DrawScene(const View& view, const Rect& area) {
+void DrawScene(const PictureView& view, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     LogMotion still;
     LogMotion& motion = view.style.shared_log_columns != nullptr ? still : MotionOf(view, area);
     std::optional<LogScene> scene = LogSceneOf(view, canvas, area, motion);
     if (!scene) return;
-    if (motion.is_moving) view.ui.needs_another_frame = true;
+    if (motion.is_moving) view.memory.needs_another_frame = true;
     PaintLogHeader(view, canvas, *scene);
     if (!scene->is_in_window) {
         const std::size_t truncated_count = PaintLogRows(view, canvas, *scene);
@@ -242,7 +246,7 @@ void DrawScene(const View& view, const Rect& area) {
     PaintLogFooter(view, canvas, *scene, window.DrawProgressLink(canvas));
 }
 
-void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
+void DrawStillLogs(const PictureView& view, Canvas& canvas, const Rect& area) {
     LogMotion still;
     std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
     if (!scene) return;
@@ -253,7 +257,7 @@ void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
 }
 
 // Returns the terms of each server's latest entries, for a screen reader.
-std::string DescribeLogs(const View& view) {
+std::string DescribeLogs(const PictureView& view) {
     constexpr Index kEntriesMax = 10;
     std::string text = view.Say(_("The logs."));
     for (const Slot slot : ShownSlots(view)) {
@@ -277,22 +281,23 @@ std::string DescribeLogs(const View& view) {
 
 }  // namespace
 
-void DrawLogs(const View& view, const Rect& area) {
+void DrawLogs(const PictureView& view, const Rect& area) {
     if (DrawNotRecorded(view, area, Knowledge::kLogs)) return;
     BeginPanel("###logs", area, view.style.log_background);
     DrawScene(view, area);
     EndPanel();
 }
 
-void AddLogsPicture(Form& form, const View& view) {
+void AddLogsPicture(Form& form, const PictureView& view) {
     constexpr float kHeightPerRow = 44;  // In unscaled pixels.
     constexpr float kHeaderAndKeyHeight = 48;
-    View still = view;
+    PictureView still = view;
     still.style = {.parts = view.style.parts,
                    .settings = view.style.settings,
                    .shows_majorities = false,
                    .shows_selection = false,
                    .log_font_size = view.theme.font_size.tiny};
+    still.subject = {};
     still.report = nullptr;
     const auto row_count = static_cast<float>(ShownSlots(still).size());
     form.NewLine();
@@ -303,16 +308,22 @@ void AddLogsPicture(Form& form, const View& view) {
          .draw = [&](Canvas& canvas, const Rect& area) { DrawStillLogs(still, canvas, area); }});
 }
 
-void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
+void AddLogsPanel(Form& form, const PictureView& view, std::span<const raft::sim::Cluster> clusters,
                   std::size_t index, LogColumns& columns) {
     constexpr float kHeightPerRow = 3.4F;  // In font sizes.
     constexpr float kHeaderAndFooterHeight = 3;
     RecentEvents no_events;
-    const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
+    const ClusterPast no_past{view.past.history, no_events, nullptr, view.past.find_event};
     FigurePanel panel;
     const auto view_of = [&](std::size_t i) {
-        View still{view, clusters[i], app_state, view.translator, view.ui, view.intents};
-        still.report = &panel;
+        PictureView still{static_cast<const UiContext&>(view),
+                          clusters[i],
+                          no_past,
+                          view.translator,
+                          view.input,
+                          view.memory,
+                          view.intents,
+                          &panel};
         still.style = {
             .shows_selection = false, .shows_disk_writes = false, .shared_log_columns = &columns};
         for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
@@ -328,7 +339,7 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
             for (std::size_t i = 0; i < clusters.size(); ++i)
                 (void)LogSceneOf(view_of(i), canvas, area, motion);
         }
-        const View still = view_of(index);
+        const PictureView still = view_of(index);
         if (const std::optional<LogScene> scene = LogSceneOf(still, canvas, area, motion)) {
             PaintLogHeader(still, canvas, *scene);
             PaintLogRows(still, canvas, *scene);
@@ -342,7 +353,7 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
                   .draw = draw});
 }
 
-void DrawLogsLegend(const View& view, const Rect& area) {
+void DrawLogsLegend(const PictureView& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.spacing.small, view.theme.font_size.tiny};
     LogColumns used_marks = *view.style.shared_log_columns;
     // Other slides of the same cluster may have marks that this one omits.

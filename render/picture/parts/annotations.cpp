@@ -85,27 +85,27 @@ static bool FilterCovers(const raft::sim::MessageFilter& filter,
            (!filter.to || filter.to == message.to);
 }
 
-const FigureSettings& SettingsOf(const View& view) {
+const FigureSettings& SettingsOf(const PictureView& view) {
     static const FigureSettings default_settings = FigureSettingsOf({}, raft::Language::kEnglish);
     return view.style.settings != nullptr ? *view.style.settings : default_settings;
 }
 
-bool IsHidden(const View& view, raft::NodeId server) {
+bool IsHidden(const PictureView& view, raft::NodeId server) {
     return raft::Contains(SettingsOf(view).hidden_servers, server);
 }
 
-bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from, raft::NodeId to) {
+bool IsHidden(const PictureView& view, raft::MessageType type, raft::NodeId from, raft::NodeId to) {
     return IsHidden(view, from) || IsHidden(view, to) ||
            std::ranges::any_of(SettingsOf(view).hidden_messages, [&](const auto& filter) {
                return FilterCovers(filter, {type, from, to});
            });
 }
 
-bool IsHidden(const View& view, const raft::Message& message) {
+bool IsHidden(const PictureView& view, const raft::Message& message) {
     return IsHidden(view, raft::TypeOf(message), message.from, message.to);
 }
 
-std::vector<Slot> ShownSlots(const View& view) {
+std::vector<Slot> ShownSlots(const PictureView& view) {
     std::vector<Slot> slots;
     for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
         if (!IsHidden(view, NodeAt(slot))) slots.push_back(slot);
@@ -115,7 +115,7 @@ std::vector<Slot> ShownSlots(const View& view) {
 
 // ---- RPC fields ----
 
-bool OmitsField(const View& view, raft::sim::RpcField field) {
+bool OmitsField(const PictureView& view, raft::sim::RpcField field) {
     const FigureSettings& settings = SettingsOf(view);
     return settings.has_explicit_fields && std::ranges::count(settings.message_fields, field) == 0;
 }
@@ -1275,20 +1275,21 @@ raft::LocalizedText SubjectOf(const Annotation& annotation) {
                               : subject;
 }
 
-std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width) {
+std::vector<Rect> AreasOfBracesBelow(const PictureView& view, Canvas& canvas, float width) {
     std::vector<Rect> areas;
     for (const BraceBelow& brace :
-         LayOutBracesBelow(view, canvas, *view.report, width, view.ui.language))
+         LayOutBracesBelow(view, canvas, *view.report, width, view.translator.language()))
         areas.push_back(Union(brace.brace, brace.text_box));
     return areas;
 }
 
-float WidthOfSideBraces(const View& view, Canvas& canvas) {
+float WidthOfSideBraces(const PictureView& view, Canvas& canvas) {
     std::map<raft::NodeId, float> widths;  // Braces that share a server stand side by side.
     float max_width = 0;
     for (const Annotation* annotation : view.report->annotations) {
         if (!IsSideBrace(*annotation) && annotation->kind != Annotation::Kind::kGroup) continue;
-        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        const std::string text =
+            AnnotationText(*annotation, *view.report, view.translator.language());
         const float brace_size = kBraceDepth + view.theme.spacing.medium +
                                  WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
         for (const raft::NodeId id : annotation->targets.servers)
@@ -1297,10 +1298,11 @@ float WidthOfSideBraces(const View& view, Canvas& canvas) {
     return max_width;
 }
 
-float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
+float WidthOfRowLabel(const PictureView& view, Canvas& canvas, raft::NodeId server) {
     float width = 0;
     for (const Annotation* annotation : view.report->annotations) {
-        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        const std::string text =
+            AnnotationText(*annotation, *view.report, view.translator.language());
         if (annotation->has_clients()) {
             width = std::max(
                 width, kRowLabelGap + MeasureClientArrow(view, canvas, *annotation, text).size.x);
@@ -1325,12 +1327,13 @@ float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
     return width;
 }
 
-std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server) {
+std::vector<std::string> NoteLinesOf(const PictureView& view, raft::NodeId server) {
     constexpr float kWidthMax = 68;
     std::vector<std::string> lines;
     for (const Annotation* annotation : view.report->annotations) {
         if (!IsLabelOf(*annotation, server) || !annotation->targets.entries.empty()) continue;
-        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        const std::string text =
+            AnnotationText(*annotation, *view.report, view.translator.language());
         const NoteText note = WrapNote(view, *view.export_canvas, text, kWidthMax);
         lines.insert(lines.end(), note.lines.begin(), note.lines.end());
     }
@@ -1361,16 +1364,17 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     return omitted_annotations;
 }
 
-void DrawAnnotated(const View& view, Theme theme, const std::function<void(const View&)>& draw) {
+void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& draw) {
     view.ViewState<PictureBoxes>() = {};
-    if (view.app_state.annotations.empty()) return draw(view);
+    if (view.subject.annotations.empty()) return draw();
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList display_list(measuring_canvas);
     FigurePanel panel{.settings = &SettingsOf(view)};
-    View recording_view = view;
-    recording_view.recording_canvas = &display_list;
-    recording_view.report = &panel;
-    draw(recording_view);
+    Canvas* const outer_canvas = std::exchange(view.recording_canvas, &display_list);
+    FigurePanel* const outer_report = std::exchange(view.report, &panel);
+    draw();
+    view.recording_canvas = outer_canvas;
+    view.report = outer_report;
     CopyToRecording(view, display_list);
     if (!panel.bounds) return;
     display_list.ForgetShapes();
@@ -1390,7 +1394,7 @@ void DrawAnnotated(const View& view, Theme theme, const std::function<void(const
     }
     // The window's rows leave no room for braces.
     std::vector<Annotation> annotations;
-    for (const Annotation* annotation : view.app_state.annotations) {
+    for (const Annotation* annotation : view.subject.annotations) {
         Annotation& copy = annotations.emplace_back(*annotation);
         if (copy.kind == Annotation::Kind::kBrace) copy.kind = Annotation::Kind::kBox;
     }
@@ -1406,8 +1410,8 @@ void DrawAnnotated(const View& view, Theme theme, const std::function<void(const
     theme.alarm = theme.accent;  // The color of the pointer. Red would be read as a fault.
     // A target that is scrolled out of view or in a closed panel is no error here.
     const UiContext ui_context{theme, view.fonts};
-    Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel, view.ui.language,
-                        view.theme.alarm, labels);
+    Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel,
+                        view.translator.language(), view.theme.alarm, labels);
     for (const Annotation& annotation : annotations) annotator.DrawShapes(annotation, view.cluster);
     annotator.DrawNotes();
     view.ViewState<PictureBoxes>().notes = annotator.note_boxes();

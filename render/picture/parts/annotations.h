@@ -10,7 +10,7 @@
 
 #include "raft/sim/commands/figure_commands.h"
 #include "raft/sim/script/script.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -35,19 +35,19 @@ struct FigureSettings {
                                               std::size_t line_count = SIZE_MAX);
 
 // Returns the settings of the script that `view` shows.
-[[nodiscard]] const FigureSettings& SettingsOf(const View& view);
+[[nodiscard]] const FigureSettings& SettingsOf(const PictureView& view);
 
 // Return whether the script hides a server or a message.
-[[nodiscard]] bool IsHidden(const View& view, raft::NodeId server);
-[[nodiscard]] bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from,
+[[nodiscard]] bool IsHidden(const PictureView& view, raft::NodeId server);
+[[nodiscard]] bool IsHidden(const PictureView& view, raft::MessageType type, raft::NodeId from,
                             raft::NodeId to);
-[[nodiscard]] bool IsHidden(const View& view, const raft::Message& message);
+[[nodiscard]] bool IsHidden(const PictureView& view, const raft::Message& message);
 // Returns the slots of the servers that the script does not hide, in order.
-[[nodiscard]] std::vector<Slot> ShownSlots(const View& view);
+[[nodiscard]] std::vector<Slot> ShownSlots(const PictureView& view);
 
 // Returns whether `field`, and the marks that refer to it, are left out because the script has
 // selected other fields.
-[[nodiscard]] bool OmitsField(const View& view, raft::sim::RpcField field);
+[[nodiscard]] bool OmitsField(const PictureView& view, raft::sim::RpcField field);
 
 // Returns "prevLogIndex=4" and so on, for each of `settings.message_fields` that `message` has.
 [[nodiscard]] std::vector<std::string> RpcFieldTexts(const raft::Message& message,
@@ -58,16 +58,17 @@ struct FigureSettings {
 
 // Returns the areas that the braces below entries or time ranges will cover, with their texts.
 // Considers only targets that the view has anchored so far. REQUIRES: `view.report` is set.
-[[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width);
+[[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const PictureView& view, Canvas& canvas,
+                                                   float width);
 // Returns the width that braces and labels of groups need on the right of servers.
 // REQUIRES: `view.report` is set.
-[[nodiscard]] float WidthOfSideBraces(const View& view, Canvas& canvas);
+[[nodiscard]] float WidthOfSideBraces(const PictureView& view, Canvas& canvas);
 // Returns the least width for the label after the log of `server`, if it is labeled in place.
 // REQUIRES: `view.report` is set.
-[[nodiscard]] float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server);
+[[nodiscard]] float WidthOfRowLabel(const PictureView& view, Canvas& canvas, raft::NodeId server);
 // Returns the lines of the notes on `server`, for a ring that is labeled in place.
 // REQUIRES: `view.report` is set.
-[[nodiscard]] std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server);
+[[nodiscard]] std::vector<std::string> NoteLinesOf(const PictureView& view, raft::NodeId server);
 
 // Adds `panel.annotations`, in `color`, to `display_list`, which holds one panel of `cluster` that
 // is `width` wide. Texts go where they cover nothing. Returns the annotations that were left out
@@ -76,8 +77,8 @@ struct FigureSettings {
     const UiContext& ui_context, DisplayList& display_list, float width, const FigurePanel& panel,
     const raft::sim::Cluster& cluster, raft::Language language, Color color);
 
-// Calls `draw`, and draws `AppState::annotations` over what it has drawn into the current window.
-// `theme` is that of the picture, which large text may have made smaller than `view.theme`.
-void DrawAnnotated(const View& view, Theme theme, const std::function<void(const View&)>& draw);
+// Calls `draw`, and draws the annotations over what it has drawn with `view` into the current
+// window. `theme` is that of the picture, which large text may have made smaller than `view.theme`.
+void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& draw);
 
 }  // namespace render::views

@@ -20,7 +20,7 @@ namespace render::views {
 namespace {
 
 // Returns "S1–S3,S5". Servers with custom names are listed one by one.
-std::string ServerRanges(const View& view, const std::vector<raft::NodeId>& ids) {
+std::string ServerRanges(const PictureView& view, const std::vector<raft::NodeId>& ids) {
     std::string text;
     for (std::size_t first = 0; first < ids.size(); ++first) {
         const std::string name = ShortName(view, ids[first]);
@@ -41,7 +41,7 @@ constexpr raft::Index kConfigurationScanMax = 200;
 // Returns whether a later change is known to replace the voters of `configuration`. Of the logs
 // that have it, the one with the latest change decides, so that an entry has the same name on every
 // server and in every message.
-bool IsOldConfiguration(const View& view, const raft::Configuration& configuration) {
+bool IsOldConfiguration(const PictureView& view, const raft::Configuration& configuration) {
     raft::Index deciding_index = 0;
     bool is_old = false;
     for (const raft::sim::Server& server : view.cluster.servers()) {
@@ -59,7 +59,7 @@ bool IsOldConfiguration(const View& view, const raft::Configuration& configurati
 }
 
 // Names a configuration entry as the paper does (§6), unless it `is_for_learners` alone.
-void NameConfiguration(const View& view, const raft::Configuration& configuration,
+void NameConfiguration(const PictureView& view, const raft::Configuration& configuration,
                        bool is_for_learners, EntryCell& cell) {
     if (configuration.joint()) {
         cell.label = "C_old,new";
@@ -109,7 +109,7 @@ std::size_t HueOf(raft::Term term) {
     return term == 0 ? kNoTermHue : static_cast<std::size_t>(term - 1);
 }
 
-raft::Term ColorTermOf(const View& view, raft::Term term) {
+raft::Term ColorTermOf(const PictureView& view, raft::Term term) {
     return view.Shows(raft::sim::ScreenPart::kTerms) ? term : 1;
 }
 
@@ -182,11 +182,11 @@ std::string ServerTitle(const raft::sim::Cluster& cluster, const raft::sim::Serv
     return translator.Say(IsTitledNonMember(cluster, server) ? _("Non-member") : _("Joining"));
 }
 
-std::string ServerTitle(const View& view, const raft::sim::Server& server) {
+std::string ServerTitle(const PictureView& view, const raft::sim::Server& server) {
     return ServerTitle(view.cluster, server, view.translator);
 }
 
-std::string RoleLabel(const View& view, const raft::sim::Server& server) {
+std::string RoleLabel(const PictureView& view, const raft::sim::Server& server) {
     if (!server.up()) return view.Say(_("down", "a server's role"));
     std::string title = ServerTitle(view, server);
     if (DisplayRoleOf(server) == DisplayRole::kFollower && !IsNonVoter(view.cluster, server)) {
@@ -237,7 +237,7 @@ bool IsSuperseded(const raft::sim::Cluster& cluster, const raft::Node& leader) {
     return static_cast<std::size_t>(higher_term_count) >= raft::MajorityOf(voters.size());
 }
 
-bool IsStaleLeader(const View& view, const raft::sim::Server& server) {
+bool IsStaleLeader(const PictureView& view, const raft::sim::Server& server) {
     if (RoleOf(server) != DisplayRole::kLeader || !view.style.shows_majorities) return false;
     const raft::Node& latest = view.cluster.server(*view.cluster.leader()).node();
     // It stays stale when its successor crashes.
@@ -245,34 +245,26 @@ bool IsStaleLeader(const View& view, const raft::sim::Server& server) {
            IsSuperseded(view.cluster, server.node());
 }
 
-const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id) {
+const raft::sim::Server* ServerBeforeStep(const PictureView& view, raft::NodeId id) {
     const raft::sim::Cluster* const earlier = view.style.earlier_cluster;
     return earlier != nullptr && earlier->Has(id) ? &earlier->server(id) : nullptr;
 }
 
-bool AsksQuestion(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    return view.IsQuestionOpen() || (!narration.feedback.empty() && !narration.task_failed) ||
-           narration.played_server.has_value();
+bool ExampleShows(const PictureView& view, raft::sim::ScreenPart part) {
+    return std::ranges::count(view.subject.example_parts, part) > 0;
 }
 
-bool ExampleShows(const View& view, raft::sim::ScreenPart part) {
-    return std::ranges::count(view.app_state.narration.example_parts, part) > 0;
+Micros LifetimeOfMark(const PictureView& view, Micros simulated, Micros real) {
+    return std::max(simulated,
+                    static_cast<Micros>(static_cast<double>(real) * view.subject.fixed_speed));
 }
 
-Micros LifetimeOfMark(const View& view, Micros simulated, Micros real) {
-    const raft::explain::Speed speed = view.app_state.speed;
-    if (!view.app_state.playing || !speed.is_fixed) return simulated;
-    return std::max(simulated, static_cast<Micros>(static_cast<double>(real) * speed.factor));
-}
-
-std::optional<Micros> FinishedDuration(const View& view) {
-    if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
-        return std::nullopt;
+std::optional<Micros> FinishedDuration(const PictureView& view) {
+    if (view.style.is_still || view.subject.is_on_page) return std::nullopt;
     return LifetimeOfMark(view, 250 * raft::kMillisecond, 5 * raft::kSecond);
 }
 
-std::string ShortName(const View& view, raft::NodeId id) {
+std::string ShortName(const PictureView& view, raft::NodeId id) {
     constexpr std::size_t kWholeNameBytesMax = 3;
     std::string name = view.translator.Server(id);
     if (name.size() <= kWholeNameBytesMax) return name;
@@ -301,12 +293,13 @@ std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
     return time_left > 0 ? std::optional(time_left) : std::nullopt;
 }
 
-std::string TermNumber(const View& view, raft::Term term) {
+std::string TermNumber(const PictureView& view, raft::Term term) {
     return term == 0 && !view.cluster.Knows(Knowledge::kInternals) ? "?" : std::to_string(term);
 }
 
 // Draws `text` in place of a view.
-static void DrawPlaceholder(const View& view, const char* id, const Rect& area, const MsgId& text) {
+static void DrawPlaceholder(const PictureView& view, const char* id, const Rect& area,
+                            const MsgId& text) {
     const Theme& theme = view.theme;
     const Rect bounds = area.Inset(theme.spacing.large);
     BeginPanel(id, area, theme.panel_fill);
@@ -315,7 +308,7 @@ static void DrawPlaceholder(const View& view, const char* id, const Rect& area, 
     EndPanel();
 }
 
-bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed) {
+bool DrawNotRecorded(const PictureView& view, const Rect& area, Knowledge needed) {
     if (view.cluster.Knows(needed)) return false;
     const MsgId explanation = _("The imported trace does not contain the data for this view.");
     if (view.report != nullptr) view.report->fit_error = explanation;
@@ -323,7 +316,7 @@ bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed) {
     return true;
 }
 
-void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area) {
+void DrawHiddenByQuestion(const PictureView& view, const char* id, const Rect& area) {
     DrawPlaceholder(view, id, area, _("Hidden, because it would answer the question."));
 }
 
@@ -409,7 +402,7 @@ std::vector<std::string> StateItems(const raft::sim::Server& server, std::size_t
                       command != nullptr ? command->operation.key : "");
 }
 
-bool HasStateColumn(const View& view) {
+bool HasStateColumn(const PictureView& view) {
     // Logs of bare terms, like those of the paper's figures, need the width and have no values.
     const bool has_commands = !SettingsOf(view).hides_commands && !HasLongLogs(view);
     // A state machine would reveal which entries its server knows to be committed.
@@ -418,26 +411,26 @@ bool HasStateColumn(const View& view) {
            (is_usual || view.Shows(raft::sim::ScreenPart::kValues));
 }
 
-bool HasStateChanged(const View& view, const raft::sim::Server& server) {
+bool HasStateChanged(const PictureView& view, const raft::sim::Server& server) {
     const raft::sim::Server* const earlier = ServerBeforeStep(view, server.id());
     return earlier != nullptr &&
            earlier->state_machine().last_applied() != server.state_machine().last_applied() &&
            earlier->state_machine().values() != server.state_machine().values();
 }
 
-std::string StateMachineText(const View& view, const raft::sim::Server& server) {
+std::string StateMachineText(const PictureView& view, const raft::sim::Server& server) {
     // "Lost" would suggest that writes are lost, but the server applies them again after a restart.
     if (!server.up()) return view.translator.Say(_("down"));
     const std::string values = raft::Join(StateItems(server, 3), " ");
     return values.empty() ? view.translator.Say(_("empty")) : values;
 }
 
-std::string SerialSuffix(const View& view, std::uint64_t serial) {
+std::string SerialSuffix(const PictureView& view, std::uint64_t serial) {
     const bool is_shown = serial > 0 && view.Shows(raft::sim::ScreenPart::kSessions);
     return is_shown ? " #" + std::to_string(serial) : "";
 }
 
-EntryCell CellOf(const View& view, const raft::Entry& entry) {
+EntryCell CellOf(const PictureView& view, const raft::Entry& entry) {
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
     EntryCell cell{
         .term = entry.term,
@@ -455,7 +448,7 @@ EntryCell CellOf(const View& view, const raft::Entry& entry) {
     return cell;
 }
 
-EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
+EntryCell CellOf(const PictureView& view, const raft::Node& node, raft::Index index) {
     const raft::sim::Server& server = view.cluster.server(node.id());
     EntryCell cell = CellOf(view, node.log().At(index));
     const raft::Configuration* const configuration = node.log().At(index).configuration();
@@ -524,7 +517,7 @@ StatusLook LookOf(const Theme& theme, Tone tone) {
     return {Icon::kWarning, theme.alarm, theme.alarm_soft};
 }
 
-std::vector<Slot> OutsidersOf(const View& view) {
+std::vector<Slot> OutsidersOf(const PictureView& view) {
     // After a violation, two sides may each have committed a different configuration.
     if (!view.cluster.Knows(Knowledge::kInternals) || !view.cluster.violations().empty()) return {};
     const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);

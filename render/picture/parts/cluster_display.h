@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 #include "render/widgets/icons.h"
 
 namespace render::views {
@@ -32,7 +32,7 @@ struct EntryCell {
 [[nodiscard]] std::size_t HueOf(raft::Term term);
 // Returns the term in whose color `term` is drawn. Until a lesson has introduced terms, that is
 // always term 1.
-[[nodiscard]] raft::Term ColorTermOf(const View& view, raft::Term term);
+[[nodiscard]] raft::Term ColorTermOf(const PictureView& view, raft::Term term);
 // Convert between server ids and slots. `SlotOf` returns `kNonServerSlot` for an id not in the
 // cluster.
 [[nodiscard]] Slot SlotOf(const raft::sim::Cluster& cluster, raft::NodeId id);
@@ -46,12 +46,12 @@ struct EntryCell {
 // configuration or in the committed one.
 [[nodiscard]] bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server);
 // Returns the title of the server's role. A non-voter is "Joining", "Learner" or "Non-member".
-[[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+[[nodiscard]] std::string ServerTitle(const PictureView& view, const raft::sim::Server& server);
 [[nodiscard]] std::string ServerTitle(const raft::sim::Cluster& cluster,
                                       const raft::sim::Server& server,
                                       const Translator& translator);
 // Returns that title as a label in lower case, such as "leader". Empty for an ordinary follower.
-[[nodiscard]] std::string RoleLabel(const View& view, const raft::sim::Server& server);
+[[nodiscard]] std::string RoleLabel(const PictureView& view, const raft::sim::Server& server);
 // Returns whether that title is "Non-member".
 [[nodiscard]] bool IsTitledNonMember(const raft::sim::Cluster& cluster,
                                      const raft::sim::Server& server);
@@ -73,26 +73,23 @@ struct PartitionSide {
 [[nodiscard]] bool IsSuperseded(const raft::sim::Cluster& cluster, const raft::Node& leader);
 // Returns whether `server` leads an earlier term than another leader, or `IsSuperseded`. False
 // where the view must not give away who can commit.
-[[nodiscard]] bool IsStaleLeader(const View& view, const raft::sim::Server& server);
+[[nodiscard]] bool IsStaleLeader(const PictureView& view, const raft::sim::Server& server);
 // Returns server `id` as it was before the latest step, or null if no change is highlighted.
-[[nodiscard]] const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id);
-// Returns whether the lesson asks a question. Also true during the feedback on an answer, so that
-// the picture stays as it was.
-[[nodiscard]] bool AsksQuestion(const View& view);
+[[nodiscard]] const raft::sim::Server* ServerBeforeStep(const PictureView& view, raft::NodeId id);
 // Returns whether any page of a lesson shows `part` beside the current cluster.
-[[nodiscard]] bool ExampleShows(const View& view, raft::sim::ScreenPart part);
+[[nodiscard]] bool ExampleShows(const PictureView& view, raft::sim::ScreenPart part);
 // Returns how long a finished item, such as a request, stays visible, in simulated time: a few
 // seconds of playback. Returns nullopt in a lesson or a figure, whose text may refer to the item.
-[[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);
+[[nodiscard]] std::optional<Micros> FinishedDuration(const PictureView& view);
 // Returns the `simulated` time for which a mark stays. While the run plays at a fixed speed, that
 // is extended to last for `real` time. A paused picture does not depend on the speed.
-[[nodiscard]] Micros LifetimeOfMark(const View& view, Micros simulated, Micros real);
+[[nodiscard]] Micros LifetimeOfMark(const PictureView& view, Micros simulated, Micros real);
 // Returns the name of a server if it fits in a symbol, and otherwise one or two characters.
-[[nodiscard]] std::string ShortName(const View& view, raft::NodeId id);
+[[nodiscard]] std::string ShortName(const PictureView& view, raft::NodeId id);
 // Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
 [[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Returns " #7" for serial number 7, or "" if there is none or the view does not show sessions.
-[[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
+[[nodiscard]] std::string SerialSuffix(const PictureView& view, std::uint64_t serial);
 // Returns at most `max_count` values of a state machine, such as "x=1", in the order of their keys,
 // and then "…" if it has more. The value of `latest_key` is among them.
 [[nodiscard]] std::vector<std::string> StateItems(const raft::StateMachine& machine,
@@ -102,20 +99,21 @@ struct PartitionSide {
 [[nodiscard]] std::vector<std::string> StateItems(const raft::sim::Server& server,
                                                   std::size_t max_count);
 // Returns whether the logs have a column for the state machines.
-[[nodiscard]] bool HasStateColumn(const View& view);
+[[nodiscard]] bool HasStateColumn(const PictureView& view);
 // Returns whether the latest step has changed the values in the state machine of `server`.
-[[nodiscard]] bool HasStateChanged(const View& view, const raft::sim::Server& server);
+[[nodiscard]] bool HasStateChanged(const PictureView& view, const raft::sim::Server& server);
 // Returns a few values on one line, or a word for an empty state machine or for a crashed one.
-[[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
+[[nodiscard]] std::string StateMachineText(const PictureView& view,
+                                           const raft::sim::Server& server);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
 [[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
                                                       const Translator& translator);
 // Shortens a long key or value, so that it does not widen a label.
 [[nodiscard]] std::string Abbreviated(std::string text, std::size_t max_bytes = 18);
 // Describes `entry` without any one server's state, such as whether it is committed or durable.
-[[nodiscard]] EntryCell CellOf(const View& view, const raft::Entry& entry);
+[[nodiscard]] EntryCell CellOf(const PictureView& view, const raft::Entry& entry);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
-[[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
+[[nodiscard]] EntryCell CellOf(const PictureView& view, const raft::Node& node, raft::Index index);
 // Returns the server that `target` refers to, or null.
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);
@@ -148,13 +146,13 @@ struct StatusLook {
                                               const raft::sim::Server& server);
 
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
-[[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
+[[nodiscard]] std::vector<Slot> OutsidersOf(const PictureView& view);
 
 // Formats `term`. Returns "?" for term 0 where it means unknown.
-[[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
+[[nodiscard]] std::string TermNumber(const PictureView& view, raft::Term term);
 // If the cluster lacks what a view needs, draws an explanation in `area` and returns true.
-bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed);
+bool DrawNotRecorded(const PictureView& view, const Rect& area, Knowledge needed);
 // Draws a notice in place of a view that would give away the answer to the open question.
-void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area);
+void DrawHiddenByQuestion(const PictureView& view, const char* id, const Rect& area);
 
 }  // namespace render::views

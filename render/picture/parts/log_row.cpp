@@ -153,7 +153,7 @@ bool HasOnly(const raft::Log& log, const raft::Log& other, Index index) {
 
 // Draws a snapshot as one dark block, with as much text as fits at `font_size`. `last` is its last
 // included entry, and `items` are those of `SnapshotItems`.
-void DrawSnapshot(const View& view, Canvas& canvas, raft::EntryId last,
+void DrawSnapshot(const PictureView& view, Canvas& canvas, raft::EntryId last,
                   std::vector<std::string> items, const Rect& box, float font_size) {
     constexpr float kTwoLinesHeightMin = 2.1F;  // In font sizes.
     const Theme& theme = view.theme;
@@ -198,7 +198,7 @@ void DrawSnapshot(const View& view, Canvas& canvas, raft::EntryId last,
 }
 
 // Draws the entries that a snapshot replaced as one block.
-void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
+void DrawSnapshotInLog(const PictureView& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout) {
     const Theme& theme = view.theme;
     const raft::EntryId last = node.log().base();
@@ -230,7 +230,7 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
     NoteShown(view, LegendMark::kDamagedEntry);
 }
 
-void NoteMarksOfEntry(const View& view, const EntryCell& cell) {
+void NoteMarksOfEntry(const PictureView& view, const EntryCell& cell) {
     if (cell.has_outline)
         NoteShown(view,
                   cell.is_known_committed ? LegendMark::kSolidEntry : LegendMark::kDashedEntry);
@@ -241,7 +241,7 @@ void NoteMarksOfEntry(const View& view, const EntryCell& cell) {
 
 // Returns whether `node` has gained its slot `index`, or has learned more about it, since
 // `earlier`.
-bool HasSlotChanged(const View& view, const raft::Node& node, const raft::Node& earlier,
+bool HasSlotChanged(const PictureView& view, const raft::Node& node, const raft::Node& earlier,
                     Index index) {
     const raft::Log& log = node.log();
     if (index < log.first_index()) return log.base() != earlier.log().base();
@@ -253,7 +253,8 @@ bool HasSlotChanged(const View& view, const raft::Node& node, const raft::Node& 
 }
 
 // Draws the bar of the commitIndex `index`.
-void DrawCommitIndex(const View& view, Canvas& canvas, const LogRowLayout& layout, Index index) {
+void DrawCommitIndex(const PictureView& view, Canvas& canvas, const LogRowLayout& layout,
+                     Index index) {
     const Theme& theme = view.theme;
     const Vec2 top{ColumnLeftX(layout, index + 1) - layout.commit_lag, layout.top_left.y};
     const Vec2 overhang{
@@ -277,8 +278,8 @@ float TextOpacity(float openness) {
 
 // Draws the entries [`first`, `end`) of a band, as far as x = `right`. A rib has the color of the
 // term of its first entry. REQUIRES: the commitIndex does not lie between two of them.
-void DrawBand(const View& view, Canvas& canvas, const raft::Node& node, const LogRowLayout& layout,
-              std::pair<Index, Index> indexes, float right) {
+void DrawBand(const PictureView& view, Canvas& canvas, const raft::Node& node,
+              const LogRowLayout& layout, std::pair<Index, Index> indexes, float right) {
     const auto [first, end] = indexes;
     const Theme& theme = view.theme;
     Rect box = CellRect(theme, layout, first);
@@ -324,7 +325,7 @@ void DrawMovingEntry(Canvas& canvas, const Theme& theme, EntryCell cell, const L
 
 // Draws the entry at `index` in its cell, as far as x = `right`. Returns false if its command is
 // shortened or omitted.
-bool DrawEntryInLog(const View& view, Canvas& canvas, const raft::Node& node,
+bool DrawEntryInLog(const PictureView& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout, Index index, float right) {
     const Theme& theme = view.theme;
     const EntryCell cell = CellOf(view, node, index);
@@ -404,11 +405,11 @@ void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const s
               {.size = size, .min_command = size / 2});
 }
 
-std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node) {
+std::vector<std::string> SnapshotItems(const PictureView& view, const raft::Node& node) {
     constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
     constexpr std::size_t kItemsMax = 4;
     const auto& snapshot = node.snapshot();
-    const bool hides_values = (view.IsQuestionOpen() || SettingsOf(view).hides_commands) &&
+    const bool hides_values = (view.subject.is_question_open || SettingsOf(view).hides_commands) &&
                               !view.Shows(raft::sim::ScreenPart::kValues);
     if (!snapshot || hides_values || !view.cluster.Knows(Knowledge::kInternals)) return {};
     if (snapshot->data->size() > kBytesMax) return {raft::sim::PrintSize(snapshot->data->size())};
@@ -416,16 +417,16 @@ std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node)
     return machine ? StateItems(*machine, kItemsMax) : std::vector<std::string>();
 }
 
-bool HasLongLogs(const View& view) {
+bool HasLongLogs(const PictureView& view) {
     constexpr std::size_t kShortLengthMax = 8;
     return SettingsOf(view).given_log_length > kShortLengthMax;
 }
 
-bool HidesCommitment(const View& view) {
-    return view.app_state.narration.played_server || !view.Shows(raft::sim::ScreenPart::kCommit);
+bool HidesCommitment(const PictureView& view) {
+    return view.subject.played_server || !view.Shows(raft::sim::ScreenPart::kCommit);
 }
 
-bool IsDashed(const View& view, const raft::Node& node, raft::Index index) {
+bool IsDashed(const PictureView& view, const raft::Node& node, raft::Index index) {
     return index > node.commit_index() && index >= node.log().first_index() &&
            index <= node.log().last_index() && !HidesCommitment(view);
 }
@@ -517,7 +518,7 @@ std::string RangeText(std::uint64_t first, std::uint64_t last) {
     return std::to_string(first) + (first == last ? "" : "–" + std::to_string(last));
 }
 
-std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+std::size_t DrawLog(const PictureView& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
@@ -550,7 +551,7 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     return truncated_count;
 }
 
-void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, Index last,
+void DrawLogHeader(const PictureView& view, Canvas& canvas, const LogRowLayout& row, Index last,
                    const Rect& strip, float font_size) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.text_muted, font_size, FontKind::kRegular, Align::kCenter};
@@ -585,7 +586,7 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
     }
 }
 
-std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
+std::vector<Rect> ChangedBoxes(const PictureView& view, const raft::Node& node,
                                const LogRowLayout& layout) {
     const raft::sim::Server* const earlier = ServerBeforeStep(view, node.id());
     if (earlier == nullptr && !layout.earlier.marks_new_entries) return {};

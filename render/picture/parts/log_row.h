@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "render/picture/parts/cluster_display.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -92,14 +92,14 @@ struct PlacedLog {
 // that it is committed, and pale until it is on this server's disk. A snapshot is one block. Data
 // that the disk has lost is crossed out, and an entry that has replaced another has a red corner.
 // Returns how many commands were shortened or omitted for lack of space in their cells.
-std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+std::size_t DrawLog(const PictureView& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout);
 // Draws the indexes of `row` up to `last` in `strip`.
-void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
-                   const Rect& strip, float font_size);
+void DrawLogHeader(const PictureView& view, Canvas& canvas, const LogRowLayout& row,
+                   raft::Index last, const Rect& strip, float font_size);
 // Returns a box around each run of entries that `node` has stored, saved, compacted or learned to
 // be committed in the latest step.
-[[nodiscard]] std::vector<Rect> ChangedBoxes(const View& view, const raft::Node& node,
+[[nodiscard]] std::vector<Rect> ChangedBoxes(const PictureView& view, const raft::Node& node,
                                              const LogRowLayout& layout);
 
 // Draws the red triangle in the top left `corner` of an entry that has replaced another one.
@@ -109,12 +109,12 @@ void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
 // Returns whether two entries are known to differ. An imported trace may not show an entry.
 [[nodiscard]] bool AreDifferent(const raft::Entry& a, const raft::Entry& b);
 // Returns whether the example starts with logs that need more width than the cluster picture.
-[[nodiscard]] bool HasLongLogs(const View& view);
+[[nodiscard]] bool HasLongLogs(const PictureView& view);
 // Returns whether entries are drawn without an outline, so that they do not say what is committed.
 // A question may ask exactly that, and a figure may omit it.
-[[nodiscard]] bool HidesCommitment(const View& view);
+[[nodiscard]] bool HidesCommitment(const PictureView& view);
 // Returns whether `node` has an entry at `index` that is drawn with a dashed outline.
-[[nodiscard]] bool IsDashed(const View& view, const raft::Node& node, raft::Index index);
+[[nodiscard]] bool IsDashed(const PictureView& view, const raft::Node& node, raft::Index index);
 // Sets the column pitch and the font size so that the columns fill the width `available_width`, up
 // to a limit.
 void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);
@@ -144,6 +144,7 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 [[nodiscard]] std::string RangeText(std::uint64_t first, std::uint64_t last);
 
 // Returns the values in the node's snapshot, as from `StateItems`, or the size of a large one.
-[[nodiscard]] std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node);
+[[nodiscard]] std::vector<std::string> SnapshotItems(const PictureView& view,
+                                                     const raft::Node& node);
 
 }  // namespace render::views

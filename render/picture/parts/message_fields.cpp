@@ -29,7 +29,7 @@ std::string FirstCommandsText(const raft::Entries& entries) {
 }
 
 // Adds the fields that a script cannot select, as far as the receiver acts on them.
-void AddUnselectableFields(const View& view, const raft::Message& message,
+void AddUnselectableFields(const PictureView& view, const raft::Message& message,
                            std::vector<std::string>& fields) {
     const auto add = [&](const char* name, std::uint64_t value) {
         fields.push_back(name + ("=" + std::to_string(value)));
@@ -63,7 +63,7 @@ void AddUnselectableFields(const View& view, const raft::Message& message,
 }
 
 // Returns the fields that the script has selected, or else all that the receiver acts on.
-std::vector<std::string> SelectedFields(const View& view, const raft::Message& message) {
+std::vector<std::string> SelectedFields(const PictureView& view, const raft::Message& message) {
     using enum raft::sim::RpcField;
     const FigureSettings& script = SettingsOf(view);
     FigureSettings settings{.hides_commands = script.hides_commands,
@@ -90,7 +90,7 @@ std::vector<std::string> SelectedFields(const View& view, const raft::Message& m
     return fields;
 }
 
-std::string TitleOfMessage(const View& view, const raft::Message& message,
+std::string TitleOfMessage(const PictureView& view, const raft::Message& message,
                            raft::sim::MessageFate fate) {
     std::string name = raft::NameOf(raft::TypeOf(message));
     if (raft::IsReply(raft::TypeOf(message))) {
@@ -110,12 +110,12 @@ std::string TitleOfMessage(const View& view, const raft::Message& message,
 }
 
 // Returns the message in flight that the user or else the lesson's page points at, or null.
-const raft::sim::InFlightMessage* MessagePointedAt(const View& view) {
-    for (const Target& target : {view.ui.hovered_target, view.ui.selected_target}) {
+const raft::sim::InFlightMessage* MessagePointedAt(const PictureView& view) {
+    for (const Target& target : {view.input.hovered_target, view.input.selected_target}) {
         const auto* const flight = FlightAt(view.cluster, target);
         if (flight != nullptr && view.style.shows_selection) return flight;
     }
-    if (!view.app_state.narration.is_shown()) return nullptr;
+    if (!view.subject.has_page_text) return nullptr;
     for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         const Target target{TargetKind::kMessage, flight->id, 0};
         if ((view.IsHighlighted(target) || IsActionTarget(view, target)) &&
@@ -126,8 +126,8 @@ const raft::sim::InFlightMessage* MessagePointedAt(const View& view) {
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
-bool PageIsAboutOthers(const View& view, const raft::Message& message) {
-    const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
+bool PageIsAboutOthers(const PictureView& view, const raft::Message& message) {
+    const raft::sim::ScreenTargets& focus = view.subject.highlighted_targets;
     std::vector<raft::NodeId> servers = focus.servers;
     for (const auto& entry : focus.entries) servers.push_back(entry.server);
     return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
@@ -136,12 +136,12 @@ bool PageIsAboutOthers(const View& view, const raft::Message& message) {
 
 }  // namespace
 
-const raft::sim::Event* FocusedMessageEvent(const View& view) {
-    const raft::sim::Event* const focus = view.app_state.focused_event;
+const raft::sim::Event* FocusedMessageEvent(const PictureView& view) {
+    const raft::sim::Event* const focus = view.subject.focused_event;
     // During playback or an animation, the picture shows no message that has already arrived.
-    if (view.app_state.playing || view.app_state.is_animating_step) return nullptr;
+    if (view.subject.is_playing || view.subject.is_animating_step) return nullptr;
     // A comparison draws other clusters than the one that the focus belongs to.
-    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    if (!view.KnowsPast()) return nullptr;
     if (focus == nullptr || !view.style.shows_focused_message) return nullptr;
     const auto* const message_event = std::get_if<raft::sim::MessageEvent>(&focus->body);
     const bool is_past =
@@ -149,7 +149,7 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
         view.cluster.now() - focus->at > view.cluster.options().latency.high;
     if (is_past && !view.style.focuses_past_messages) return nullptr;
     for (const auto* event = focus; event != nullptr && event->at == focus->at;
-         event = view.app_state.recent_events.Find(event->cause)) {
+         event = view.past.recent_events.Find(event->cause)) {
         if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
             return PageIsAboutOthers(view, about->message) ? nullptr : event;
         if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
@@ -159,7 +159,7 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     return nullptr;
 }
 
-MessageDescription DescribeMessage(const View& view, const raft::Message& message,
+MessageDescription DescribeMessage(const PictureView& view, const raft::Message& message,
                                    const std::string* raw_fields, raft::sim::MessageFate fate) {
     MessageDescription description{TitleOfMessage(view, message, fate)};
     if (raw_fields != nullptr) {
@@ -171,7 +171,7 @@ MessageDescription DescribeMessage(const View& view, const raft::Message& messag
     return description;
 }
 
-MessageDescription DescribeFocusedMessage(const View& view) {
+MessageDescription DescribeFocusedMessage(const PictureView& view) {
     using enum raft::sim::MessageFate;
     const raft::sim::InFlightMessage* flight = MessagePointedAt(view);
     if (const raft::sim::Event* const event = FocusedMessageEvent(view); flight == nullptr) {

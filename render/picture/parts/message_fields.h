@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -15,15 +15,17 @@ struct MessageDescription {
 };
 
 // `raw_fields`, if not null, is the fields as an imported trace prints them.
-[[nodiscard]] MessageDescription DescribeMessage(const View& view, const raft::Message& message,
+[[nodiscard]] MessageDescription DescribeMessage(const PictureView& view,
+                                                 const raft::Message& message,
                                                  const std::string* raw_fields,
                                                  raft::sim::MessageFate fate);
 
-// Returns `AppState::focused_event` if it is a message event, else the one that caused it, or null.
-[[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
+// Returns `PictureSubject::focused_event` if it is a message event, else the one that caused it, or
+// null.
+[[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const PictureView& view);
 
 // Describes the message that the user points at, else the one that the lesson highlights, else the
 // focused event's. The result is empty if there is none, or if the script hides it.
-[[nodiscard]] MessageDescription DescribeFocusedMessage(const View& view);
+[[nodiscard]] MessageDescription DescribeFocusedMessage(const PictureView& view);
 
 }  // namespace render::views

@@ -41,7 +41,7 @@ struct ServerColors {
 
 // A leader is solid, a follower is tinted, and a candidate or a non-voter is hollow. A stale leader
 // is shaded between a leader and a follower. Term 0 has no tint, since gray means crashed.
-ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = false) {
+ServerColors ColorsOf(const PictureView& view, const Server& server, bool is_faded = false) {
     const Theme& theme = view.theme;
     const raft::Term term = ColorTermOf(view, server.node().current_term());
     const TermHue& hue = theme.Term(HueOf(term));
@@ -60,23 +60,23 @@ ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = fa
     return {hue.fill, hue.outline, theme.text_on_term};
 }
 
-TextStyle TokenStyle(const View& view, const Server& server) {
+TextStyle TokenStyle(const PictureView& view, const Server& server) {
     return {ColorsOf(view, server).text_color, view.theme.font_size.tiny, FontKind::kSemiBold,
             Align::kCenter};
 }
 
-std::string OuterNameText(const View& view, const Server& server) {
+std::string OuterNameText(const PictureView& view, const Server& server) {
     std::string name = view.translator.Server(server.id());
-    if (!view.style.adds_term_to_names) return name;
+    if (!view.style.is_still) return name;
     return name + " t" + TermNumber(view, server.node().current_term());
 }
 
-std::string TermText(const View& view, raft::Term term) {
+std::string TermText(const PictureView& view, raft::Term term) {
     return view.translator.Say(_("term {term}"), {{"term", TermNumber(view, term)}});
 }
 
 // Draws the remaining election timeout as an arc that shrinks toward twelve o'clock.
-void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
+void DrawElectionTimer(const PictureView& view, Canvas& canvas, const Server& server,
                        const ServerPlacement& placement) {
     const raft::Node& node = server.node();
     if (!server.up() || !node.election_timer_runs() || !view.Shows(raft::sim::ScreenPart::kTimers))
@@ -111,7 +111,7 @@ Rect MarkBox(const ServerPlacement& placement) {
 }
 
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
-void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
+void DrawDiscText(const PictureView& view, Canvas& canvas, const Server& server,
                   const ServerPlacement& placement) {
     // For a disc that does not show the role. All lengths here are in disc radii.
     constexpr float kNameFontSize = 0.68F;
@@ -131,7 +131,7 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     // Until a lesson has introduced terms, omit the role if it does not tell running servers apart.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
     const bool precedes_roles =
-        !shows_term && !view.style.always_names_roles &&
+        !shows_term && view.style.is_for_newcomers &&
         DisplayRoleOf(server) == DisplayRole::kFollower && !IsNonVoter(view.cluster, server) &&
         std::ranges::all_of(view.cluster.servers(), [](const Server& other) {
             return RoleOf(other) == DisplayRole::kFollower || !other.up();
@@ -163,7 +163,7 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
 }
 
 // Draws icons on the edge of the disc, for a fault, a violation and a pending disk write.
-void DrawBadges(const View& view, Canvas& canvas, const Server& server,
+void DrawBadges(const PictureView& view, Canvas& canvas, const Server& server,
                 const ServerPlacement& placement) {
     const Theme& theme = view.theme;
     const float r = placement.radius;
@@ -229,7 +229,7 @@ void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke
     canvas.PopClip();
 }
 
-void TooltipOver(const View& view, const std::string& id, const Rect& rect,
+void TooltipOver(const PictureView& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines) {
     PointerAreaAt(id.c_str(), rect);
     if (ImGui::IsItemHovered()) DrawTooltip(view, lines);
@@ -244,7 +244,7 @@ void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 cen
         DrawIcon(canvas, Icon::kCross, center, size * 0.75F, theme.alarm);
 }
 
-void NoteMarksOfServer(const View& view, const Server& server, bool has_role_icon) {
+void NoteMarksOfServer(const PictureView& view, const Server& server, bool has_role_icon) {
     const DisplayRole role = DisplayRoleOf(server);
     if (view.Shows(raft::sim::ScreenPart::kTerms)) NoteShown(view, LegendMark::kTermColor);
     if (RoleOf(server) == DisplayRole::kLeader)
@@ -257,7 +257,7 @@ void NoteMarksOfServer(const View& view, const Server& server, bool has_role_ico
     if (IsViolating(view, server.id())) NoteShown(view, LegendMark::kViolation);
 }
 
-Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
+Vec2 TokenSize(const PictureView& view, Canvas& canvas, const Server& server) {
     const Theme& theme = view.theme;
     const std::string name = view.translator.Server(server.id());
     const float text_width = canvas.MeasureText(name, TokenStyle(view, server)).x;
@@ -269,8 +269,8 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
 }
 
 // Truncates the name to fit. The fill is that of the server's disc.
-static void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
-                      bool highlighted) {
+static void DrawToken(const PictureView& view, Canvas& canvas, const Server& server,
+                      const Rect& rect, bool highlighted) {
     const Theme& theme = view.theme;
     const ServerColors colors = ColorsOf(view, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.outline, theme.thin_stroke});
@@ -289,37 +289,36 @@ static void DrawToken(const View& view, Canvas& canvas, const Server& server, co
                    rect.width());
 }
 
-void TokenItem(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
+void TokenItem(const PictureView& view, Canvas& canvas, const Server& server, const Rect& rect,
                TokenClick click) {
-    UiState& ui = view.ui;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
     const bool clicked =
         InvisibleButtonAt(("###token-" + raft::PrintServer(server.id())).c_str(), rect);
     const bool hovered = ImGui::IsItemHovered();
-    if (hovered) ui.hovered_target = target;
+    if (hovered) view.input.hovered_target = target;
     const bool right_clicked = ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
                                ImGui::IsMouseClicked(ImGuiMouseButton_Right);
     if (clicked) view.PostIntent(Select{target});
     if (right_clicked || (clicked && click == TokenClick::kOpensMenu)) {
-        ui.OpenMenu(target,
-                    hovered || right_clicked ? FromImgui(ImGui::GetMousePos()) : rect.center());
+        view.input.OpenMenu(
+            target, hovered || right_clicked ? FromImgui(ImGui::GetMousePos()) : rect.center());
     }
-    DrawToken(view, canvas, server, rect, hovered || ui.selected_target == target);
+    DrawToken(view, canvas, server, rect, hovered || view.input.selected_target == target);
     view.AnchorAt(rect, server.id());
 }
 
-bool IsViolating(const View& view, raft::NodeId id) {
-    const bool has_events = &view.cluster == &view.app_state.history.cluster();
+bool IsViolating(const PictureView& view, raft::NodeId id) {
+    const bool has_events = view.KnowsPast();
     return std::ranges::any_of(view.cluster.violations(), [&](const raft::Violation& violation) {
         if (violation.server == id) return true;
         // The write that a stale read has missed is not at fault.
         if (!has_events || violation.property == raft::Property::kLinearizability) return false;
-        const auto* const other = view.app_state.recent_events.Find(violation.conflicting_event);
+        const auto* const other = view.past.recent_events.Find(violation.conflicting_event);
         return other != nullptr && other->server == id;
     });
 }
 
-Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
+Rect OuterNameRect(const PictureView& view, Canvas& canvas, const Server& server,
                    const ServerPlacement& placement) {
     constexpr float kNameDistance = 1.45F;  // From the center, in disc radii.
     const TextStyle style{view.theme.text, view.theme.font_size.tiny, FontKind::kSemiBold};
@@ -334,7 +333,7 @@ Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
     return {at - half, at + half};
 }
 
-bool HasServerChanged(const View& view, const Server& server) {
+bool HasServerChanged(const PictureView& view, const Server& server) {
     using enum raft::sim::ScreenPart;
     const Server* const earlier = ServerBeforeStep(view, server.id());
     if (earlier == nullptr) return view.style.earlier_cluster != nullptr;
@@ -344,13 +343,13 @@ bool HasServerChanged(const View& view, const Server& server) {
            (view.Shows(kTerms) && earlier->node().current_term() != node.current_term());
 }
 
-void HighlightServerChange(const View& view, Canvas& canvas, const Server& server,
+void HighlightServerChange(const PictureView& view, Canvas& canvas, const Server& server,
                            const ServerPlacement& placement) {
     const Rect mark = MarkBox(placement);
     if (HasServerChanged(view, server)) HighlightChange(view, canvas, mark, mark.height() / 2);
 }
 
-void DrawServer(const View& view, Canvas& canvas, const Server& server,
+void DrawServer(const PictureView& view, Canvas& canvas, const Server& server,
                 const ServerPlacement& placement) {
     const Theme& theme = view.theme;
     const float r = placement.radius;
@@ -364,7 +363,7 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     canvas.Disc(placement.center, r - outline_width, colors.fill);
     DrawElectionTimer(view, canvas, server, placement);
     const Rect mark = MarkBox(placement);
-    if (view.app_state.narration.played_server == server.id()) {
+    if (view.subject.played_server == server.id()) {
         DrawPointer(canvas, theme, mark, mark.height() / 2);
     } else {
         PointIfSubject(view, canvas, target, mark, mark.height() / 2);

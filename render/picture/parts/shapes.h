@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "render/picture/parts/cluster_display.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -27,7 +27,7 @@ void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke
 // Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.
 void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color);
 // Adds an invisible item that shows `lines` as a tooltip while hovered.
-void TooltipOver(const View& view, const std::string& id, const Rect& rect,
+void TooltipOver(const PictureView& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines);
 
 // Draws the icon for a role where its name does not fit: a crown for a leader, a ballot for a
@@ -35,19 +35,21 @@ void TooltipOver(const View& view, const std::string& id, const Rect& rect,
 void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
                   Color color);
 // Tells the legend which marks `server` has on its disc, or on the head of its log.
-void NoteMarksOfServer(const View& view, const raft::sim::Server& server, bool has_role_icon);
+void NoteMarksOfServer(const PictureView& view, const raft::sim::Server& server,
+                       bool has_role_icon);
 
 // ---- Tokens: a server as a small pill in the color of its term ----
 
 // Returns the size needed for the server's name and its role icon.
-[[nodiscard]] Vec2 TokenSize(const View& view, Canvas& canvas, const raft::sim::Server& server);
+[[nodiscard]] Vec2 TokenSize(const PictureView& view, Canvas& canvas,
+                             const raft::sim::Server& server);
 
 enum class TokenClick { kSelects, kOpensMenu };
 
 // Draws an interactive token. A click selects the server. A right click opens its context menu, and
 // so does a left click with `kOpensMenu`.
-void TokenItem(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
-               TokenClick click);
+void TokenItem(const PictureView& view, Canvas& canvas, const raft::sim::Server& server,
+               const Rect& rect, TokenClick click);
 
 // ---- A server as a disc, with its role, term and election timer ----
 
@@ -73,21 +75,21 @@ struct ServerPlacement {
 };
 
 // Returns whether the latest step has changed the role or the term of `server`.
-[[nodiscard]] bool HasServerChanged(const View& view, const raft::sim::Server& server);
+[[nodiscard]] bool HasServerChanged(const PictureView& view, const raft::sim::Server& server);
 // Highlights a server that has changed. Call it before drawing the links and labels around it.
-void HighlightServerChange(const View& view, Canvas& canvas, const raft::sim::Server& server,
+void HighlightServerChange(const PictureView& view, Canvas& canvas, const raft::sim::Server& server,
                            const ServerPlacement& placement);
 // Draws `server`'s disc with its text and election timer.
-void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
+void DrawServer(const PictureView& view, Canvas& canvas, const raft::sim::Server& server,
                 const ServerPlacement& placement);
 
 // Returns the bounds of the name drawn outside the disc at `DetailLevel::kSmall`.
-[[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                                 const ServerPlacement& placement);
+[[nodiscard]] Rect OuterNameRect(const PictureView& view, Canvas& canvas,
+                                 const raft::sim::Server& server, const ServerPlacement& placement);
 
 // Returns whether a safety violation was detected at server `id`, or conflicts with a recent event
 // of that server, such as the first of two commits.
-[[nodiscard]] bool IsViolating(const View& view, raft::NodeId id);
+[[nodiscard]] bool IsViolating(const PictureView& view, raft::NodeId id);
 
 // Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
 void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y);

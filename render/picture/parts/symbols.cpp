@@ -31,7 +31,7 @@ Theme FadedTheme(Theme theme, float fade_fraction) {
 }
 
 // Adds the labels of a message that carries `entries`. REQUIRES: there are some.
-void NameEntries(const View& view, const raft::Entries& entries, MessageSymbol& symbol) {
+void NameEntries(const PictureView& view, const raft::Entries& entries, MessageSymbol& symbol) {
     constexpr std::size_t kCommandBytesMax = 9;  // A longer one would flatten the drop.
     std::vector<MessageLabel>& labels = symbol.labels;
     const bool has_commands = ShowsCommands(view) && !entries[0].is_bare();
@@ -194,17 +194,17 @@ struct ShownMarks {
 
 }  // namespace
 
-void NoteShown(const View& view, LegendMark mark) {
-    if (view.ui.IsOpen(Dialog::kLegend))
-        view.SessionViewState<ShownMarks>().last_frames[mark] = ImGui::GetFrameCount();
+void NoteShown(const PictureView& view, LegendMark mark) {
+    if (view.style.is_legend_open)
+        view.ScriptViewState<ShownMarks>().last_frames[mark] = ImGui::GetFrameCount();
 }
 
-bool IsShown(const View& view, LegendMark mark) {
+bool IsShown(const PictureView& view, LegendMark mark) {
     constexpr int kPlaybackFrames = 600;
-    const auto& frames = view.SessionViewState<ShownMarks>().last_frames;
+    const auto& frames = view.ScriptViewState<ShownMarks>().last_frames;
     const auto found = frames.find(mark);
-    return found != frames.end() &&
-           ImGui::GetFrameCount() - found->second <= (view.app_state.playing ? kPlaybackFrames : 0);
+    return found != frames.end() && ImGui::GetFrameCount() - found->second <=
+                                        (view.subject.is_playing ? kPlaybackFrames : 0);
 }
 
 LegendMark MarkOf(const MessageSymbol& symbol) {
@@ -277,11 +277,11 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, V
     if (answer != raft::VoteResponse::kNone) DrawCheckOrCross(canvas, !is_no, center, size, color);
 }
 
-bool ShowsCommands(const View& view) {
+bool ShowsCommands(const PictureView& view) {
     return view.cluster.Knows(Knowledge::kInternals) && !SettingsOf(view).hides_commands;
 }
 
-MessageSymbol SymbolOf(const View& view, const raft::Message& message, bool names_entries) {
+MessageSymbol SymbolOf(const PictureView& view, const raft::Message& message, bool names_entries) {
     MessageSymbol symbol{raft::TypeOf(message), ColorTermOf(view, message.term), true,
                          raft::explain::IsRoutine(message)};
     if (std::holds_alternative<raft::RequestVote>(message.body)) {
@@ -342,14 +342,15 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     return box;
 }
 
-void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float corner_radius) {
+void HighlightChange(const PictureView& view, Canvas& canvas, const Rect& box,
+                     float corner_radius) {
     FramedRect(canvas, box, corner_radius, view.theme.change_fill,
                {view.theme.change_outline, view.theme.thin_stroke});
     NoteShown(view, LegendMark::kChange);
 }
 
-void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
-               bool has_changed, float margin_ems) {
+void DrawValue(const PictureView& view, Canvas& canvas, Vec2 at, std::string_view text,
+               TextStyle style, bool has_changed, float margin_ems) {
     if (has_changed && !text.empty()) {
         const float width = canvas.MeasureText(text, style).x;
         const Vec2 left = at - Vec2{width * AlignFraction(style.align), 0};
@@ -369,20 +370,19 @@ void DrawPointer(Canvas& canvas, const Theme& theme, const Rect& box, float corn
     canvas.StrokeRect(box, corner_radius, {theme.accent, width});
 }
 
-void PointIfSubject(const View& view, Canvas& canvas, const Target& target, const Rect& box,
+void PointIfSubject(const PictureView& view, Canvas& canvas, const Target& target, const Rect& box,
                     float corner_radius) {
     // Among the things that can be chosen, a subject would be taken for a choice.
-    const bool is_subject =
-        view.IsHighlighted(target) && !(target.kind == TargetKind::kServer && view.AsksForTarget());
+    const bool is_subject = view.IsHighlighted(target) &&
+                            !(target.kind == TargetKind::kServer && view.subject.asks_for_target);
     // `DrawPageControls` points at the target of an action.
     if (!(view.IsSelected(target) || is_subject) || IsActionTarget(view, target)) return;
-    const Narration& page = view.app_state.narration;
-    const bool is_wrong = std::ranges::count(page.wrong_targets, target) > 0;
+    const bool is_wrong = std::ranges::count(view.subject.wrong_targets, target) > 0;
     Theme theme = view.theme;
     if (is_wrong) theme.accent = theme.alarm;
     DrawPointer(canvas, theme, box, corner_radius);
     NoteShown(view, LegendMark::kPointer);
-    if (!is_wrong && std::ranges::count(page.selected_targets, target) == 0) return;
+    if (!is_wrong && std::ranges::count(view.subject.picked_targets, target) == 0) return;
     const float radius = Clamp(box.height() * 0.14F, 6 * theme.scale, 12 * theme.scale);
     const Vec2 center = Vec2{box.max.x, box.min.y} + Vec2{-0.3F, 0.3F} * corner_radius;
     canvas.Disc(center, radius, theme.accent);

@@ -15,7 +15,7 @@
 #include "raft/protocol/configuration.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/parts/log_row.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -72,8 +72,8 @@ enum class LegendMark : std::uint8_t {
 
 // Record that `mark` has been drawn, and return whether it is on screen. During playback, a mark
 // counts for a few seconds longer, so that the legend can be read.
-void NoteShown(const View& view, LegendMark mark);
-[[nodiscard]] bool IsShown(const View& view, LegendMark mark);
+void NoteShown(const PictureView& view, LegendMark mark);
+[[nodiscard]] bool IsShown(const PictureView& view, LegendMark mark);
 
 // Draws the result of a check in a circle of diameter `size`. `kNone` is an empty outline.
 void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
@@ -98,10 +98,10 @@ struct MessageSymbol {
 };
 
 // Returns whether the commands in a message are known, and not hidden by the script.
-[[nodiscard]] bool ShowsCommands(const View& view);
+[[nodiscard]] bool ShowsCommands(const PictureView& view);
 
 // Describes `message`. Without `names_entries`, an AppendEntries gets no labels, which is faster.
-[[nodiscard]] MessageSymbol SymbolOf(const View& view, const raft::Message& message,
+[[nodiscard]] MessageSymbol SymbolOf(const PictureView& view, const raft::Message& message,
                                      bool names_entries = true);
 
 [[nodiscard]] LegendMark MarkOf(const MessageSymbol& symbol);
@@ -142,18 +142,18 @@ Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol
                  const MessagePlacement& placement);
 
 // Marks `box` as changed by the latest step. Call it before drawing the changed content.
-void HighlightChange(const View& view, Canvas& canvas, const Rect& box, float corner_radius);
+void HighlightChange(const PictureView& view, Canvas& canvas, const Rect& box, float corner_radius);
 // Draws `text`, on the highlight if it `has_changed`. The highlight's default margin at each end
 // fits in the space between two values.
-void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
-               bool has_changed, float margin_ems = 0.18F);
+void DrawValue(const PictureView& view, Canvas& canvas, Vec2 at, std::string_view text,
+               TextStyle style, bool has_changed, float margin_ems = 0.18F);
 
 // Draws the pointer around `box`: at what a page is about, what it asks the student to click, or
 // what the user has selected.
 void DrawPointer(Canvas& canvas, const Theme& theme, const Rect& box, float corner_radius);
 // Draws the pointer around `box` if `target` is selected or is the subject of the page. A chosen
 // answer also gets a dot, and a wrong one a cross.
-void PointIfSubject(const View& view, Canvas& canvas, const Target& target, const Rect& box,
+void PointIfSubject(const PictureView& view, Canvas& canvas, const Target& target, const Rect& box,
                     float corner_radius);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one

@@ -42,18 +42,16 @@ const raft::VoteCounted* VoteBefore(const RecentEvents& events, const raft::sim:
     return nullptr;
 }
 
-std::map<NodeId, Decisions> LatestDecisions(const View& view) {
+std::map<NodeId, Decisions> LatestDecisions(const PictureView& view) {
     std::map<NodeId, Decisions> decisions;
-    if (&view.cluster != &view.app_state.history.cluster() || !view.style.shows_brief_marks)
-        return decisions;
-    const RecentEvents& recent_events = view.app_state.recent_events;
+    if (!view.KnowsPast() || !view.style.shows_brief_marks) return decisions;
+    const RecentEvents& recent_events = view.past.recent_events;
     const auto& events = recent_events.major_events();
-    const raft::sim::EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
+    const raft::sim::EventId start = view.cluster.rounds().start(view.subject.step_size).event;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
         // A lesson's text starts a new step, so also take the earlier events of this instant.
-        const bool is_described =
-            (view.app_state.step == nullptr || view.app_state.narration.is_shown()) &&
-            event->at == view.cluster.now();
+        const bool is_described = (view.subject.step == nullptr || view.subject.has_page_text) &&
+                                  event->at == view.cluster.now();
         if (event->id <= start && !is_described) break;
         const auto* const commit = NodeEventAs<raft::CommitAdvanced>(*event);
         if (commit != nullptr && commit->is_by_leader())
@@ -74,13 +72,13 @@ VoteResponse YesIf(bool is_counted) {
 // Adds the tallies of one server.
 class TallyReader {
   public:
-    TallyReader(const View& view, const raft::Node& node, std::vector<QuorumTally>& tallies)
+    TallyReader(const PictureView& view, const raft::Node& node, std::vector<QuorumTally>& tallies)
         : view_(view), node_(node), tallies_(tallies) {}
 
     void Read(const Decisions& decisions) {
         // A tally could give away the answer to a question about the number of replicas.
-        const bool counts_copies =
-            view_.style.counts_copies && view_.Shows(ScreenPart::kCommit) && !AsksQuestion(view_);
+        const bool counts_copies = view_.style.counts_copies && view_.Shows(ScreenPart::kCommit) &&
+                                   !view_.subject.has_question;
         const bool counts_votes = view_.Shows(ScreenPart::kVotes);
         // A restart at the same instant may have reset the server's commitIndex.
         const bool has_committed =
@@ -152,7 +150,7 @@ class TallyReader {
         if (last > node_.commit_index() && !view_.cluster.IsCommitted(node_.log(), last))
             return true;
         // With no step caption, as in a video, the tally stays until a follower knows the commit.
-        if (view_.app_state.step == nullptr) {
+        if (view_.subject.step == nullptr) {
             const auto knows = [&](const auto& server) {
                 return server.node().commit_index() >= last;
             };
@@ -203,7 +201,7 @@ class TallyReader {
     [[nodiscard]] bool IsNewLeader(const Decisions& decisions) const {
         const raft::Leader* const leader = node_.leading();
         if (leader == nullptr || leader->elected_by.size() < 2) return false;
-        if (view_.app_state.step != nullptr) return decisions.has_won_election;
+        if (view_.subject.step != nullptr) return decisions.has_won_election;
         const bool is_recent =
             (view_.style.counts_copies || view_.style.tally_place != TallyPlace::kLogs) &&
             leader->heartbeat_round <= 2 && node_.log().last().term < node_.current_term();
@@ -237,7 +235,7 @@ class TallyReader {
 
     static constexpr MsgId kCopiesTitle = _("{server} knows entry {index} is on");
 
-    const View& view_;
+    const PictureView& view_;
     const raft::Node& node_;
     std::vector<QuorumTally>& tallies_;
     const raft::sim::Server* const earlier_ = ServerBeforeStep(view_, node_.id());
@@ -261,7 +259,7 @@ constexpr float kSetNameWidth = 2.1F;
 constexpr float kTallyTextGap = 0.5F;
 
 // A yes is solid and a no is struck out, so that neither depends on color.
-void DrawVoter(const View& view, Canvas& canvas, const QuorumTally::Voter& voter, Color hue,
+void DrawVoter(const PictureView& view, Canvas& canvas, const QuorumTally::Voter& voter, Color hue,
                const Rect& box, float font_size, bool is_named) {
     const Theme& theme = view.theme;
     const bool is_yes = voter.answer == VoteResponse::kYes;
@@ -287,7 +285,7 @@ float TitlesWidth(Canvas& canvas, const std::vector<QuorumTally>& tallies, float
 
 }  // namespace
 
-std::vector<QuorumTally> TalliesOf(const View& view) {
+std::vector<QuorumTally> TalliesOf(const PictureView& view) {
     std::vector<QuorumTally> tallies;
     if (!view.cluster.Knows(Knowledge::kInternals)) return tallies;
     std::map<NodeId, Decisions> decisions = LatestDecisions(view);
@@ -298,13 +296,13 @@ std::vector<QuorumTally> TalliesOf(const View& view) {
     return tallies;
 }
 
-std::string CountText(const View& view, const QuorumTally& tally) {
+std::string CountText(const PictureView& view, const QuorumTally& tally) {
     return view.translator.Say(
         _("{yes} of {all}"), {{"yes", std::to_string(VotersWith(tally, VoteResponse::kYes).size())},
                               {"all", std::to_string(tally.voters.size())}});
 }
 
-std::string TallyText(const View& view, const QuorumTally& tally) {
+std::string TallyText(const PictureView& view, const QuorumTally& tally) {
     const Translator& translator = view.translator;
     std::string count = CountText(view, tally);
     if (const auto counted = VotersWith(tally, VoteResponse::kYes); !counted.empty())
@@ -324,7 +322,7 @@ float TallyWidth(const QuorumTally& tally, float font_size) {
     return (name_width + box_count * kVoterPitch + kMajorityGap) * font_size;
 }
 
-void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
+void DrawTally(const PictureView& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
                float font_size) {
     const Theme& theme = view.theme;
     NoteShown(view, LegendMark::kTally);
@@ -363,7 +361,7 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
                 {theme.text, std::max(font_size * 0.13F, theme.thin_stroke)});
 }
 
-float TalliesWidth(const View& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
+float TalliesWidth(const PictureView& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
                    float font_size) {
     const TextStyle count_style{{}, font_size, FontKind::kSemiBold};
     float width = 0;
@@ -374,7 +372,7 @@ float TalliesWidth(const View& view, Canvas& canvas, const std::vector<QuorumTal
     return TitlesWidth(canvas, tallies, font_size) + width + kTallyTextGap * font_size;
 }
 
-void DrawTallies(const View& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
+void DrawTallies(const PictureView& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
                  const Rect& box, std::size_t line_count) {
     if (tallies.empty() || box.width() <= 0) return;
     const Theme& theme = view.theme;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -29,12 +29,12 @@ struct QuorumTally {
 
 // Returns the tallies of the visible servers, in the order of the servers. A tally is still
 // returned for the step in which it reaches its quorum.
-[[nodiscard]] std::vector<QuorumTally> TalliesOf(const View& view);
+[[nodiscard]] std::vector<QuorumTally> TalliesOf(const PictureView& view);
 
 // Returns "2 of 5".
-[[nodiscard]] std::string CountText(const View& view, const QuorumTally& tally);
+[[nodiscard]] std::string CountText(const PictureView& view, const QuorumTally& tally);
 // Returns "Votes for S1: 2 of 5 (S1 S2); denied: S4".
-[[nodiscard]] std::string TallyText(const View& view, const QuorumTally& tally);
+[[nodiscard]] std::string TallyText(const PictureView& view, const QuorumTally& tally);
 
 // The height of a line with a tally, divided by the font size of its names.
 inline constexpr float kTallyLineHeight = 1.7F;
@@ -42,14 +42,14 @@ inline constexpr float kTallyLineHeight = 1.7F;
 // Returns the width of the boxes and of the name of their set.
 [[nodiscard]] float TallyWidth(const QuorumTally& tally, float font_size);
 // Draws the boxes and the name of their set. `start` is the middle of the left edge.
-void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
+void DrawTally(const PictureView& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
                float font_size);
 // Draws one of `tallies` on each of `line_count` lines of `box`, with its title and its count. The
 // last line says how many are left out.
-void DrawTallies(const View& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
+void DrawTallies(const PictureView& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
                  const Rect& box, std::size_t line_count);
 // Returns the width that `DrawTallies` needs for this font size.
-[[nodiscard]] float TalliesWidth(const View& view, Canvas& canvas,
+[[nodiscard]] float TalliesWidth(const PictureView& view, Canvas& canvas,
                                  const std::vector<QuorumTally>& tallies, float font_size);
 
 }  // namespace render::views

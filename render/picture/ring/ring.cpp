@@ -44,16 +44,16 @@ struct SharedShrinkSteps {
     std::map<std::tuple<float, float, std::size_t>, std::size_t> by_size{};
 };
 
-RingMotion& MotionOf(const View& view) {
-    RingMotions& motions = view.SessionViewState<RingMotions>();
+RingMotion& MotionOf(const PictureView& view) {
+    RingMotions& motions = view.ScriptViewState<RingMotions>();
     RingMotion& motion = motions.by_panel[motions.last_panel_id = ImGui::GetID("###ring")];
     // Another cluster must not look like a continuation of this one.
-    if (const auto count = view.app_state.history.restart_count(); count != motion.restart_count)
+    if (const auto count = view.past.history.restart_count(); count != motion.restart_count)
         motion = {.restart_count = count};
     return motion;
 }
 
-RingLayout SharedLayout(const View& view, const RingSpec& spec) {
+RingLayout SharedLayout(const PictureView& view, const RingSpec& spec) {
     constexpr std::size_t kSizesMax = 64;
     auto& steps = view.ViewState<SharedShrinkSteps>().by_size;
     if (steps.size() > kSizesMax) steps.clear();
@@ -64,12 +64,11 @@ RingLayout SharedLayout(const View& view, const RingSpec& spec) {
 }
 
 // Advances the motion toward the layout for `spec` by one frame.
-void AdvanceMotion(const View& view, const Rect& stage_area, const RingSpec& spec,
+void AdvanceMotion(const PictureView& view, const Rect& stage_area, const RingSpec& spec,
                    RingMotion& motion) {
     constexpr float kMotionSeconds = 0.6F;
     if (spec != motion.spec) {
-        RingLayout target =
-            view.style.shares_ring_layout ? SharedLayout(view, spec) : LayOutRing(spec);
+        RingLayout target = view.style.is_still ? SharedLayout(view, spec) : LayOutRing(spec);
         // If only labels change, a motion continues. Frequent changes would otherwise stall it.
         if (target.node_centers != motion.target.node_centers) {
             motion.start = motion.shown;
@@ -89,7 +88,7 @@ void AdvanceMotion(const View& view, const Rect& stage_area, const RingSpec& spe
     motion.progress = t;
     motion.shown = t < 1 ? LayoutBetween(motion.start, motion.target, spec, t * t * (3 - 2 * t))
                          : motion.target;
-    if (t < 1) view.ui.needs_another_frame = true;
+    if (t < 1) view.memory.needs_another_frame = true;
 }
 
 // ---- Input ----
@@ -110,11 +109,11 @@ struct RingDrag {
 // The buttons of a scene, and the gestures on it.
 class RingInput {
   public:
-    RingInput(const View& view, const RingScene& scene, RingMotion& motion)
+    RingInput(const PictureView& view, const RingScene& scene, RingMotion& motion)
         : view_(view),
           style_(view.style),
           theme_(view.theme),
-          ui_(view.ui),
+          input_(view.input),
           scene_(scene),
           sides_(scene.spec.partition_sides),
           motion_(motion),
@@ -125,8 +124,8 @@ class RingInput {
     void AddButtons(Canvas& canvas) {
         if (!style_.shows_controls) return;
         AddTabStops();
-        if (style_.shows_legend_link && CornerLink(canvas, "###legend", _("Legend"), 0))
-            ui_.Open(Dialog::kLegend);
+        if (!style_.is_for_newcomers && CornerLink(canvas, "###legend", _("Legend"), 0))
+            view_.PostIntent(ShowLegend{});
         if (view_.cluster.is_draw_only()) return;
         if (style_.shows_detail_links && view_.cluster.Knows(Knowledge::kInternals) &&
             view_.cluster.now() > 0 && !RunningLeader(view_.cluster)) {
@@ -134,11 +133,10 @@ class RingInput {
                 OpenWhyNot(view_, {});
         } else if (!scene_.spec.custom_positions.empty() &&
                    CornerLink(canvas, "###as-ring", _("Reset layout"), 1)) {
-            ui_.server_arrangement = Arrangement::kRing;
-            ui_.custom_server_positions.clear();
+            view_.PostIntent(PlaceServers{});
         }
         for (const SceneLabel& label : scene_.labels) {
-            if (style_.selects_on_click && label.content.latest_request != nullptr)
+            if (style_.can_be_explored && label.content.latest_request != nullptr)
                 AddClientButton(label);
         }
     }
@@ -147,26 +145,26 @@ class RingInput {
     // it, dragging a message pulls it off its path, and any other drag cuts links.
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-        const bool selects = style_.selects_on_click;
+        const bool selects = style_.can_be_explored;
         if (!style_.accepts_actions) {
             // A press that answers the question must not open a menu on the next page.
             drag_.pressed_target = {TargetKind::kRing, 0, 0};
             return HandleAnswerPointer(pointer);
         }
-        const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
+        const bool dragging = input_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) {
             const Target target = TargetAt(pointer);
             // After a touch the pointer stays in place, so a link would remain highlighted.
-            const bool is_touched_link = ui_.is_touch_input && target.kind == TargetKind::kLink;
+            const bool is_touched_link = style_.is_touch_input && target.kind == TargetKind::kLink;
             if ((selects || target.kind != TargetKind::kRing) && !is_touched_link)
-                ui_.hovered_target = target;
+                input_.hovered_target = target;
             if (!selects && target.kind != TargetKind::kRing)
                 ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         }
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
             ImGui::IsMouseClicked(ImGuiMouseButton_Right) &&
             (selects || TargetAt(pointer).kind != TargetKind::kRing))
-            ui_.OpenMenu(TargetAt(pointer), pointer);
+            input_.OpenMenu(TargetAt(pointer), pointer);
         const Vec2 press_position = FromImgui(ImGui::GetIO().MouseClickedPos[0]);
         if (ImGui::IsItemActivated()) {
             drag_.pressed_target = TargetAt(press_position);
@@ -180,10 +178,10 @@ class RingInput {
             if (drag_.pressed_target.kind == TargetKind::kMessage) {
                 drag_.message_id = drag_.pressed_target.id;
             } else if (drag_.pressed_target.kind == TargetKind::kServer) {
-                if (style_.can_move_servers || !sides_.empty())
+                if (style_.can_be_explored || !sides_.empty())
                     drag_.server_slot = drag_.pressed_target.id;
             } else {
-                ui_.cut_drag = {press_position, pointer};
+                input_.cut_drag = {press_position, pointer};
             }
         }
         if (drag_.message_id && DraggedMessage() == nullptr) {
@@ -193,14 +191,15 @@ class RingInput {
         }
         if (ImGui::IsItemDeactivated()) HandleRelease(pointer);
         if (active) return;
-        ui_.cut_drag.reset();
+        input_.cut_drag.reset();
         drag_.server_slot.reset();
         drag_.message_id.reset();
     }
 
     // Returns what has the keyboard focus, or else what is under the pointer.
     [[nodiscard]] Target PointedTarget() const {
-        return keyboard_target_.kind != TargetKind::kNone ? keyboard_target_ : ui_.hovered_target;
+        return keyboard_target_.kind != TargetKind::kNone ? keyboard_target_
+                                                          : input_.hovered_target;
     }
 
     // Shows the tooltip of the label under the pointer, if the last ImGui item is hovered.
@@ -208,14 +207,14 @@ class RingInput {
         if (!view_.shows_tooltips || !ImGui::IsItemHovered()) return;
         for (const SceneLabel& label : scene_.labels) {
             if (!label.box.Contains(FromImgui(ImGui::GetIO().MousePos))) continue;
-            ui_.hovered_target = {};
+            input_.hovered_target = {};
             DrawTooltip(view_, label.content.tooltip_lines);
         }
     }
 
     // Draws what releasing the button would do.
     void DrawDrag(Canvas& canvas) const {
-        if (const std::optional<CutDrag>& cut = ui_.cut_drag) {
+        if (const std::optional<CutDrag>& cut = input_.cut_drag) {
             const float width = theme_.normal_stroke * 1.4F;
             for (const SceneLink& link : scene_.links) {
                 if (Crosses(link.lane, cut->from, cut->to))
@@ -242,22 +241,23 @@ class RingInput {
     // Lets the keyboard reach whatever a click would select or open a menu for.
     void AddTabStops() {
         const bool has_menus = style_.accepts_actions;
-        if (!has_menus && !view_.AsksForTarget()) return;
+        if (!has_menus && !view_.subject.asks_for_target) return;
         const auto add = [&](const std::string& id, const Target& target, Vec2 at, float radius) {
             if (!has_menus && !view_.AsksFor(target.kind)) return;
             const FocusResult focus = AddTabStop(id.c_str(), Rect{at, at}.Inset(-radius));
             if (focus.focused) keyboard_target_ = target;
             // The caption shows the fields of the hovered message.
-            if (focus.focused && target.kind == TargetKind::kMessage) ui_.hovered_target = target;
+            if (focus.focused && target.kind == TargetKind::kMessage)
+                input_.hovered_target = target;
             if (!focus.activated) return;
-            if (style_.selects_on_click || !has_menus) view_.PostIntent(Select{target});
-            if (has_menus) ui_.OpenMenu(target, at);
+            if (style_.can_be_explored || !has_menus) view_.PostIntent(Select{target});
+            if (has_menus) input_.OpenMenu(target, at);
         };
         for (const auto& [slot, placement, is_prominent] : scene_.servers) {
             add("###server-" + std::to_string(slot + 1), {TargetKind::kServer, slot, 0},
                 placement.center, placement.radius);
         }
-        if (!style_.has_all_tab_stops) return;
+        if (style_.can_be_explored) return;
         for (const SceneMessage& symbol : scene_.messages) {
             if (!symbol.is_in_flight) continue;
             add("###message-" + std::to_string(symbol.id), symbol.target(), symbol.placement.center,
@@ -296,24 +296,23 @@ class RingInput {
 
     [[nodiscard]] Target TargetAt(Vec2 point) const {
         return views::TargetAt(view_, scene_, point,
-                               ui_.is_touch_input ? kRingTouchRadius * theme_.scale : 0);
+                               style_.is_touch_input ? kRingTouchRadius * theme_.scale : 0);
     }
 
     // Lets a click answer the open question, if there is one.
     void HandleAnswerPointer(Vec2 pointer) {
         if (ImGui::IsItemActive()) {  // A task may have ended during a drag.
-            ui_.cut_drag.reset();
+            input_.cut_drag.reset();
             drag_ = {};
         }
         if (!ImGui::IsItemHovered()) return;
         const Target target = TargetAt(pointer);
         // On any page, pointing at a message names it.
-        if (target.kind == TargetKind::kMessage) ui_.hovered_target = target;
-        if (view_.app_state.narration.state != Narration::State::kQuestion ||
-            target.kind == TargetKind::kRing ||
-            (view_.AsksForTarget() && !view_.AsksFor(target.kind)))
+        if (target.kind == TargetKind::kMessage) input_.hovered_target = target;
+        if (!view_.subject.takes_clicks || target.kind == TargetKind::kRing ||
+            (view_.subject.asks_for_target && !view_.AsksFor(target.kind)))
             return;
-        ui_.hovered_target = target;
+        input_.hovered_target = target;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         if (ImGui::IsItemClicked() || ImGui::IsMouseClicked(ImGuiMouseButton_Right))
             view_.PostIntent(Select{target});
@@ -321,15 +320,15 @@ class RingInput {
 
     void HandleRelease(Vec2 pointer) {
         // A drag off a server is not a click, even if servers cannot be moved.
-        const bool has_left_server = !style_.can_move_servers &&
+        const bool has_left_server = !style_.can_be_explored &&
                                      drag_.pressed_target.kind == TargetKind::kServer &&
                                      TargetAt(pointer) != drag_.pressed_target;
         const bool dragged =
-            ui_.cut_drag || drag_.server_slot || drag_.message_id || has_left_server;
-        if (ui_.cut_drag) {
+            input_.cut_drag || drag_.server_slot || drag_.message_id || has_left_server;
+        if (input_.cut_drag) {
             std::vector<raft::sim::Command> cuts;
             for (const SceneLink& link : scene_.links) {
-                if (Crosses(link.lane, ui_.cut_drag->from, pointer) &&
+                if (Crosses(link.lane, input_.cut_drag->from, pointer) &&
                     !(link.is_cut_forward && link.is_cut_backward))
                     cuts.emplace_back(raft::sim::Cut{NodeAt(link.a), NodeAt(link.b)});
             }
@@ -340,22 +339,21 @@ class RingInput {
         if (drag_.message_id && IsDraggedOffPath())
             view_.Do(raft::sim::Drop{{.id = drag_.message_id}});
         if (!dragged && drag_.pressed_target.kind != TargetKind::kRing)
-            ui_.OpenMenu(drag_.pressed_target, pointer);
-        if (!dragged && ui_.selected_target.kind != TargetKind::kNone &&
+            input_.OpenMenu(drag_.pressed_target, pointer);
+        if (!dragged && input_.selected_target.kind != TargetKind::kNone &&
             drag_.pressed_target.kind == TargetKind::kRing) {
             view_.PostIntent(Select{});
         }
     }
 
     void DropServer(Slot slot) {
-        ui_.needs_another_frame = true;
+        view_.memory.needs_another_frame = true;
         if (const auto partition_side = NewPartitionSide())
             return ChangeSides(slot, *partition_side);
         if (!sides_.empty()) return;
         // The picture continues from where the server is dropped.
         MoveServer(motion_.shown, scene_.spec, slot, drag_.pointer);
-        ui_.custom_server_positions = ManualPositions(motion_.shown);
-        ui_.server_arrangement = Arrangement::kCustom;
+        view_.PostIntent(PlaceServers{ManualPositions(motion_.shown)});
     }
 
     // Returns the partition that the dragged server would join on release; nullopt if unchanged.
@@ -416,10 +414,10 @@ class RingInput {
         canvas.Text(at, text, style);
     }
 
-    const View& view_;
+    const PictureView& view_;
     const PictureStyle& style_;
     const Theme& theme_;
-    UiState& ui_;
+    PictureInput& input_;
     const RingScene& scene_;
     const std::vector<std::size_t>& sides_;
     RingMotion& motion_;
@@ -428,7 +426,7 @@ class RingInput {
 };
 
 // Records the scene's geometry for overlays such as menus and annotations, and whether it all fits.
-void ReportScene(const View& view, const RingScene& scene) {
+void ReportScene(const PictureView& view, const RingScene& scene) {
     PictureBoxes& boxes = view.ViewState<PictureBoxes>();
     boxes.server_centers = scene.layout.node_centers;
     boxes.labels.clear();
@@ -465,7 +463,7 @@ void ReportScene(const View& view, const RingScene& scene) {
 
 }  // namespace
 
-void DrawRing(const View& view, const Rect& area) {
+void DrawRing(const PictureView& view, const Rect& area) {
     BeginPanel("###stage", area, view.theme.stage_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     RingMotion& motion = MotionOf(view);
@@ -495,8 +493,8 @@ void DrawRing(const View& view, const Rect& area) {
     EndPanel();
 }
 
-const RingLayout& LastRingLayout(UiState& ui) {
-    RingMotions& motions = ui.session_view_state.Of<RingMotions>();
+const RingLayout& LastRingLayout(ViewStateStore& script_view_state) {
+    RingMotions& motions = script_view_state.Of<RingMotions>();
     return motions.by_panel[motions.last_panel_id].shown;
 }
 

@@ -46,7 +46,7 @@ TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align alig
 }
 
 // Draws `line` at the top of `bounds`, and returns its height.
-float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
+float DrawLabelLine(const PictureView& view, Canvas& canvas, const Line& line,
                     const std::vector<float>& column_widths, float font_size, const Rect& bounds) {
     if (line.tally) {
         const float height = font_size * kTallyLineHeight;
@@ -82,7 +82,7 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
 
 // ---- A server's caption: its votes, its lease and its clock ----
 
-void AddTallyLines(const View& view, const raft::Node& node,
+void AddTallyLines(const PictureView& view, const raft::Node& node,
                    const std::vector<QuorumTally>& tallies, RingLabel& label) {
     constexpr std::size_t kNamedVotersMax = 7;
     constexpr std::size_t kBarBoxes = 4;
@@ -102,10 +102,10 @@ void AddTallyLines(const View& view, const raft::Node& node,
 
 // Adds the latest step's changes that nothing else shows: a follower's new leader, a decreased
 // nextIndex, or an increased matchIndex that the leader's tally does not count.
-void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
+void AddStepLines(const PictureView& view, const raft::Node& node, RingLabel& label) {
     constexpr std::size_t kLinesMax = 4;
     const Server* const earlier = ServerBeforeStep(view, node.id());
-    if (earlier == nullptr || view.app_state.step == nullptr || !view.Shows(ScreenPart::kProgress))
+    if (earlier == nullptr || view.subject.step == nullptr || !view.Shows(ScreenPart::kProgress))
         return;
     const bool is_highlighted = HasServerChanged(view, view.cluster.server(node.id()));
     const auto add = [&](std::string text) {
@@ -134,17 +134,15 @@ void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
 }
 
 // A step that only completes a heartbeat would otherwise leave no trace in the picture.
-void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& label) {
+void AddHeartbeatLines(const PictureView& view, const raft::Node& node, RingLabel& label) {
     constexpr std::size_t kNamedFollowersMax = 4;
-    const AppState& state = view.app_state;
-    if (node.leading() == nullptr || state.step == nullptr || !state.step->is_idle ||
-        state.is_animating_step || &view.cluster != &state.history.cluster() ||
-        !view.Shows(ScreenPart::kProgress))
+    if (node.leading() == nullptr || view.subject.step == nullptr || !view.subject.step->is_idle ||
+        view.subject.is_animating_step || !view.KnowsPast() || !view.Shows(ScreenPart::kProgress))
         return;
     std::set<raft::NodeId> followers;
     for (auto id = view.cluster.last_event();
-         id > view.cluster.rounds().start(state.step_size).event; --id) {
-        const raft::sim::Event* const event = state.recent_events.Find(id);
+         id > view.cluster.rounds().start(view.subject.step_size).event; --id) {
+        const raft::sim::Event* const event = view.past.recent_events.Find(id);
         const auto* const reply =
             event != nullptr ? std::get_if<raft::sim::MessageEvent>(&event->body) : nullptr;
         if (reply != nullptr && reply->fate == raft::sim::MessageFate::kDelivered &&
@@ -172,7 +170,7 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
                            view.theme.alarm});
 }
 
-void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
+void AddVoteLine(const PictureView& view, const raft::Node& node, RingLabel& label) {
     if (node.role() != raft::Role::kFollower || !view.style.shows_brief_marks) return;
     const Server* const earlier = ServerBeforeStep(view, node.id());
     const bool is_new =
@@ -185,7 +183,7 @@ void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
         });
     };
     const bool is_undecided = term_has(DisplayRole::kCandidate) && !term_has(DisplayRole::kLeader);
-    if (!node.voted_for() || !(is_undecided || (is_new && view.app_state.step != nullptr))) return;
+    if (!node.voted_for() || !(is_undecided || (is_new && view.subject.step != nullptr))) return;
     label.spec.is_optional = label.lines.empty();
     const Server& server = view.cluster.server(node.id());
     // The reply waits for the disk, and a crash before then undoes the vote.
@@ -201,7 +199,7 @@ void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
 }
 
 // Adds "2 votes" for a candidate. A joint configuration has no single count.
-void AddVoteCount(const View& view, const Server& server, RingLabel& label) {
+void AddVoteCount(const PictureView& view, const Server& server, RingLabel& label) {
     const raft::VoteReplies* const votes = server.node().candidate_votes();
     const raft::Configuration& configuration = server.node().configuration();
     if (!server.up() || votes == nullptr || configuration.joint()) return;
@@ -213,7 +211,7 @@ void AddVoteCount(const View& view, const Server& server, RingLabel& label) {
         {view.translator.Say(text, {{"count", std::to_string(count)}}), view.theme.text, true});
 }
 
-void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
+void AddLeaseLine(const PictureView& view, const Server& server, RingLabel& label) {
     const raft::NodeOptions& options = server.node().options();
     const bool is_leader = server.node().leading() != nullptr;
     const Micros time_left = LeaseLeft(view.cluster, server).value_or(0);
@@ -229,12 +227,12 @@ void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
          .gauge_fraction = static_cast<float>(time_left) / static_cast<float>(lease_duration)});
 }
 
-void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label) {
+void AddDiskFaultLines(const PictureView& view, const Server& server, RingLabel& label) {
     for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
         label.lines.push_back({std::move(fault), view.theme.alarm, true});
 }
 
-RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member,
+RingLabel CaptionLabel(const PictureView& view, const Server& server, bool is_non_member,
                        const std::vector<QuorumTally>& tallies) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
@@ -253,7 +251,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
                                Line{view.translator.Server(server.id()), theme.text, true});
         return label;
     }
-    if (view.app_state.narration.played_server == server.id())
+    if (view.subject.played_server == server.id())
         label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
                                theme.accent, true});
     // The line is for a removed server whose disc does not say so. A new server has no log.
@@ -295,7 +293,7 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
 
 // Adds a table of the server's variables in memory and on disk. Those that a crash would change
 // are emphasized.
-void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
+void AddDiskLines(const PictureView& view, const Server& server, RingLabel& label) {
     const Theme& theme = view.theme;
     const raft::Node& node = server.node();
     const raft::DiskState& disk = server.disk().durable();
@@ -341,7 +339,7 @@ void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
 }
 
 // Adds each session's latest serial number and its saved result, such as "Session C1: #1 → 5".
-void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
+void AddSessionLines(const PictureView& view, const Server& server, RingLabel& label) {
     constexpr std::size_t kSessionsMax = 3;
     std::size_t count = 0;
     for (const auto& [client, session] : server.state_machine().sessions()) {
@@ -358,12 +356,12 @@ void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
 }
 
 // Returns whether the state machines are shown in cards, and not only beside the logs.
-bool HasStateMachineCards(const View& view) {
+bool HasStateMachineCards(const PictureView& view) {
     return view.Shows(ScreenPart::kValues) && view.cluster.Knows(Knowledge::kInternals) &&
            (!HasStateColumn(view) || view.Shows(ScreenPart::kSessions));
 }
 
-RingLabel StateLabel(const View& view, const Server& server) {
+RingLabel StateLabel(const PictureView& view, const Server& server) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{
@@ -386,7 +384,7 @@ RingLabel StateLabel(const View& view, const Server& server) {
 }
 
 // Returns a label of the usual size of a `StateLabel`, which is the same at every moment.
-RingLabel TypicalStateLabel(const View& view) {
+RingLabel TypicalStateLabel(const PictureView& view) {
     RingLabel label{.border = {.width = 1}};
     if (view.Shows(ScreenPart::kDisks)) {
         AddDiskLines(view, view.cluster.servers().front(), label);
@@ -403,7 +401,7 @@ RingLabel TypicalStateLabel(const View& view) {
 
 // ---- Clients ----
 
-Line::Cell StatusOf(const View& view, const Request& request) {
+Line::Cell StatusOf(const PictureView& view, const Request& request) {
     const Theme& theme = view.theme;
     if (request.waiting()) {
         if (request.awaits_leader)
@@ -438,7 +436,7 @@ Line::Cell StatusOf(const View& view, const Request& request) {
     return {value, theme.success, true};
 }
 
-bool HasNewStatus(const View& view, const Request& request) {
+bool HasNewStatus(const PictureView& view, const Request& request) {
     if (view.style.earlier_cluster == nullptr) return false;
     const auto& requests = view.style.earlier_cluster->requests();
     const auto earlier = std::ranges::find(requests, request.id, &Request::id);
@@ -459,12 +457,12 @@ void EraseReplacedWrites(Requests& requests) {
     }
 }
 
-std::string CommandOf(const View& view, const Request& request) {
+std::string CommandOf(const PictureView& view, const Request& request) {
     return Abbreviated(view.translator.Say(request.Name())) + SerialSuffix(view, request.serial);
 }
 
 // Returns " (S1)" if `request` has gone to another server than `latest`, and otherwise "".
-std::string ServerSuffix(const View& view, const Request& request, const Request& latest) {
+std::string ServerSuffix(const PictureView& view, const Request& request, const Request& latest) {
     const raft::NodeId server = request.last_contacted_server;
     return request.was_sent && server != latest.last_contacted_server && view.cluster.Has(server)
                ? " (" + view.translator.Server(server) + ")"
@@ -472,7 +470,7 @@ std::string ServerSuffix(const View& view, const Request& request, const Request
 }
 
 // Returns "3 writes waiting", or "write x=1 waiting". REQUIRES: `waiting` is not empty.
-std::string WaitingText(const View& view, const Requests& waiting) {
+std::string WaitingText(const PictureView& view, const Requests& waiting) {
     if (waiting.size() == 1 && waiting[0]->is_generated_load) return view.Say(_("1 write waiting"));
     if (waiting.size() == 1)
         return CommandOf(view, *waiting[0]) + " " + view.Say(_("waiting", "a request"));
@@ -487,7 +485,8 @@ std::string WaitingText(const View& view, const Requests& waiting) {
 }
 
 // Returns a card's title, and the status of each of `listed`.
-std::vector<Line> RequestLines(const View& view, const Request& latest, const Requests& listed) {
+std::vector<Line> RequestLines(const PictureView& view, const Request& latest,
+                               const Requests& listed) {
     const Color color = view.theme.text;
     const std::string name = raft::PrintClient(latest.client);
     if (listed.size() == 1) {
@@ -512,7 +511,7 @@ std::vector<Line> RequestLines(const View& view, const Request& latest, const Re
 
 // Returns the card of a client. `requests` are its waiting and its recent ones, oldest first, and
 // not empty. If too many wait, the card counts them.
-RingLabel ClientLabel(const View& view, Requests requests) {
+RingLabel ClientLabel(const PictureView& view, Requests requests) {
     const Request* latest = requests.back();
     // Answers need not arrive in order. A former leader's come last, and matter most.
     if (!latest->waiting()) {
@@ -567,7 +566,7 @@ RingLabel ClientLabel(const View& view, Requests requests) {
 }
 
 // Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
-bool PageNeeds(const View& view, const Request& request) {
+bool PageNeeds(const PictureView& view, const Request& request) {
     if (view.style.keeps_clients_of_earlier_pages || !view.cluster.violations().empty())
         return true;
     // The earlier writes are needed to see why a result is wrong.
@@ -578,14 +577,13 @@ bool PageNeeds(const View& view, const Request& request) {
 }
 
 // Returns whether `request` finished a while ago, and no text or figure may refer to it.
-bool HasExpired(const View& view, const Request& request) {
-    if (request.waiting() || view.style.keeps_finished) return false;
-    const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
+bool HasExpired(const PictureView& view, const Request& request) {
+    if (request.waiting() || view.style.is_still) return false;
+    const raft::sim::Event* const reply = view.past.recent_events.Find(request.cause);
     const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
     const std::optional<Micros> duration = FinishedDuration(view);
     if (!duration)
-        return view.app_state.narration.previous_page_time >= finish_time &&
-               !PageNeeds(view, request);
+        return view.subject.previous_page_time >= finish_time && !PageNeeds(view, request);
     // A wrong result is the evidence of a violation.
     return !request.is_stale && !request.violates_linearizability &&
            view.cluster.now() - finish_time > *duration;
@@ -593,13 +591,13 @@ bool HasExpired(const View& view, const Request& request) {
 
 // Returns the corner for the card of `client`. In print, where no message travels and nothing
 // moves, the card has none and stands beside its server.
-std::optional<std::size_t> CornerOf(const View& view, raft::ClientId client) {
+std::optional<std::size_t> CornerOf(const PictureView& view, raft::ClientId client) {
     if (!view.style.shows_client_messages) return std::nullopt;
     return (raft::Number(client) - 1) % kCorners.size();
 }
 
 // Adds the most recently active clients, and says on the last one how many others there are.
-void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
+void AddClientLabels(const PictureView& view, std::vector<RingLabel>& labels) {
     std::map<raft::ClientId, Requests> requests_by_client;
     std::set<raft::ClientId> omitted_clients;
     const std::vector<Request>& all_requests = view.cluster.requests();
@@ -610,7 +608,7 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
             std::exchange(has_load_result, true))
             continue;
         if (request->is_implicit_registration ||
-            request->created_at < view.app_state.narration.first_shown_request_time)
+            request->created_at < view.subject.first_shown_request_time)
             continue;
         if (const auto listed = requests_by_client.find(request->client);
             listed != requests_by_client.end()) {
@@ -644,7 +642,8 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
 // ---- The sides of a partition ----
 
 // Says whether side `index` can elect a leader and commit, and how many voters it has for that.
-RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std::size_t index) {
+RingLabel HeadingOf(const PictureView& view, const std::vector<std::size_t>& sides,
+                    std::size_t index) {
     const PartitionSide side = SideOf(view.cluster, sides, index);
     const Color color = side.has_majority ? view.theme.text : view.theme.text_muted;
     RingLabel label{
@@ -679,7 +678,7 @@ RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std
     return label;
 }
 
-void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
+void AddSideHeadings(const PictureView& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
     // A lesson without votes or terms has not explained majorities yet.
     if (!view.style.shows_majorities || view.style.labels_in_place ||
@@ -693,13 +692,13 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
 
 }  // namespace
 
-bool IsProminent(const View& view, Slot slot) {
+bool IsProminent(const PictureView& view, Slot slot) {
     const DisplayRole role = RoleOf(view.cluster.servers()[slot]);
     return role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
            role == DisplayRole::kPreCandidate || view.IsSelected({TargetKind::kServer, slot, 0});
 }
 
-std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders) {
+std::vector<RingLabel> RingLabelsOf(const PictureView& view, const std::vector<Slot>& outsiders) {
     const std::vector<Server>& servers = view.cluster.servers();
     const auto tallies = view.style.tally_place == TallyPlace::kServers
                              ? TalliesOf(view)
@@ -717,10 +716,10 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
     // Room is made for "voted for" labels only in a lesson, or along with clients or headings.
-    const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
-                           std::ranges::any_of(labels, [](const RingLabel& label) {
-                               return label.spec.kind > LabelSpec::Kind::kCaption;
-                           });
+    const bool needs_all =
+        view.subject.is_on_page || std::ranges::any_of(labels, [](const RingLabel& label) {
+            return label.spec.kind > LabelSpec::Kind::kCaption;
+        });
     for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;
     // The following labels last for one step, so they only use the remaining room.
     for (const Slot slot : ShownSlots(view)) {
@@ -734,7 +733,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
     return labels;
 }
 
-Vec2 CardSizeInEms(const View& view) {
+Vec2 CardSizeInEms(const PictureView& view) {
     return view.style.lists_finished_requests ? Vec2{12, 4} : kCardSize;
 }
 
@@ -743,7 +742,7 @@ Vec2 SizeInEms(Canvas& canvas, const RingLabel& label, float font_size) {
     return {std::ceil(half_ems.x) / 2, std::ceil(half_ems.y) / 2};
 }
 
-std::vector<LabelSpec> ExpectedLabelsOf(const View& view, Canvas& canvas, float font_size) {
+std::vector<LabelSpec> ExpectedLabelsOf(const PictureView& view, Canvas& canvas, float font_size) {
     std::vector<LabelSpec> labels;
     if (const RingLabel card = TypicalStateLabel(view);
         !card.lines.empty() && view.cluster.servers().size() <= kAllLabeledMax) {
@@ -792,7 +791,7 @@ LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_siz
     return metrics;
 }
 
-void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+void DrawRingLabel(const PictureView& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& box, const std::vector<float>& column_widths) {
     Rect bounds = box;
     if (label.border.width > 0) {
@@ -810,7 +809,7 @@ bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId t
     });
 }
 
-std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b) {
+std::string LinkNote(const PictureView& view, raft::NodeId a, raft::NodeId b) {
     for (const auto& link_setting : view.cluster.network().link_settings()) {
         if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
         std::string note;

@@ -9,7 +9,7 @@
 #include "render/picture/parts/symbols.h"
 #include "render/picture/parts/tally.h"
 #include "render/picture/ring/ring_layout.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -44,17 +44,17 @@ struct RingLabel {
 };
 
 // Returns whether the server leads, campaigns or is selected.
-[[nodiscard]] bool IsProminent(const View& view, Slot slot);
+[[nodiscard]] bool IsProminent(const PictureView& view, Slot slot);
 // Returns the labels of all visible servers, clients and sides, sorted by kind and
 // without their sizes. `outsiders` are the slots of non-members. In a large cluster, only prominent
 // servers get labels.
-[[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view,
+[[nodiscard]] std::vector<RingLabel> RingLabelsOf(const PictureView& view,
                                                   const std::vector<Slot>& outsiders);
 // Returns the room that a client's card needs in its corner, in multiples of the font size.
-[[nodiscard]] Vec2 CardSizeInEms(const View& view);
+[[nodiscard]] Vec2 CardSizeInEms(const PictureView& view);
 // Returns the labels that the ring leaves room for. They depend on the parts that the view shows,
 // and not on the moment.
-[[nodiscard]] std::vector<LabelSpec> ExpectedLabelsOf(const View& view, Canvas& canvas,
+[[nodiscard]] std::vector<LabelSpec> ExpectedLabelsOf(const PictureView& view, Canvas& canvas,
                                                       float font_size);
 
 // The extent of a label, in pixels.
@@ -68,13 +68,13 @@ struct LabelMetrics {
 // text from changing the layout.
 [[nodiscard]] Vec2 SizeInEms(Canvas& canvas, const RingLabel& label, float font_size);
 // Draws `label` in `box`. The size of `box` and `column_widths` are those of `MeasureLabel`.
-void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+void DrawRingLabel(const PictureView& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& box, const std::vector<float>& column_widths);
 
 // Returns whether messages from `from` to `to` are held, at least those of some type.
 [[nodiscard]] bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to);
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
 // direction only, since both are usually the same.
-[[nodiscard]] std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b);
+[[nodiscard]] std::string LinkNote(const PictureView& view, raft::NodeId a, raft::NodeId b);
 
 }  // namespace render::views

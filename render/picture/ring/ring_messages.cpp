@@ -59,7 +59,7 @@ float ProgressOf(Micros from, Micros to, Micros now) {
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
 }
 
-void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
+void AddMessagesInFlight(const PictureView& view, std::vector<Traveler>& travelers) {
     // A few held messages are drawn in a queue, the oldest in front, so that each can be clicked.
     constexpr std::size_t kLineLengthMax = 3;
     constexpr float kLineStep = 0.15F;
@@ -84,17 +84,17 @@ void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
     }
 }
 
-void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
+void AddLostMessages(const PictureView& view, std::vector<Traveler>& travelers) {
     const Micros now = view.cluster.now();
     // A lost message stays visible for a little longer than a flight. The text of a page may refer
     // to one, so there the time is fixed.
-    const bool is_on_page = view.app_state.narration.state != Narration::State::kInactive;
+    const bool is_on_page = view.subject.is_on_page;
     const Micros usual_duration =
         is_on_page ? 18 * raft::kMillisecond : view.cluster.options().latency.high * 6 / 5 + 1;
     const Micros longest_duration =
         is_on_page ? usual_duration
                    : LifetimeOfMark(view, usual_duration, 900 * raft::kMillisecond);
-    const auto& losses = view.app_state.recent_events.lost_messages();
+    const auto& losses = view.past.recent_events.lost_messages();
     for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= longest_duration;
          ++loss) {
         const auto& event = loss->message;
@@ -116,7 +116,7 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
 }
 
 // Adds clients' requests and replies in flight, and lost ones that a client still waits for.
-void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
+void AddClientMessages(const PictureView& view, std::vector<Traveler>& travelers) {
     const raft::sim::Cluster& cluster = view.cluster;
     const auto add = [&](Traveler traveler) {
         const auto is_hidden = [&](NodeId id) { return id != NodeId{} && IsHidden(view, id); };
@@ -145,13 +145,13 @@ void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
     }
 }
 
-bool IsPointedAt(const View& view, const Traveler& traveler) {
+bool IsPointedAt(const PictureView& view, const Traveler& traveler) {
     const Target target{TargetKind::kMessage, traveler.id, 0};
     return traveler.is_in_flight && (view.IsHighlighted(target) || IsActionTarget(view, target));
 }
 
-Rank RankOf(const View& view, const Traveler& traveler) {
-    const Target& selected = view.ui.selected_target;
+Rank RankOf(const PictureView& view, const Traveler& traveler) {
+    const Target& selected = view.input.selected_target;
     if (traveler.is_in_flight && selected.kind == TargetKind::kMessage &&
         selected.id == traveler.id)
         return Rank::kSelected;
@@ -164,7 +164,7 @@ Rank RankOf(const View& view, const Traveler& traveler) {
     return is_request ? Rank::kRequest : Rank::kOther;
 }
 
-std::vector<Traveler> TravelersOf(const View& view) {
+std::vector<Traveler> TravelersOf(const PictureView& view) {
     std::vector<Traveler> travelers;
     travelers.reserve(2 * view.cluster.network().size());
     AddMessagesInFlight(view, travelers);
@@ -190,7 +190,8 @@ const SceneLabel* CardOf(const RingScene& scene, raft::ClientId client) {
 
 // Returns the part of the line between a client's card and a server on which a message's symbol
 // covers neither. A client without a card is a point beside the server.
-Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::ClientHop& hop) {
+Lane LaneToClient(const PictureView& view, const RingScene& scene,
+                  const raft::sim::ClientHop& hop) {
     constexpr float kLengthMax = 5;  // In disc radii. A faster symbol would be hard to follow.
     const RingLayout& ring = scene.layout;
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
@@ -242,7 +243,7 @@ NodeId RequesterOf(const SceneMessage& symbol) {
 // is only counted costs no more than finding its route.
 class MessageGroups {
   public:
-    MessageGroups(const View& view, Canvas& metrics, RingScene& scene)
+    MessageGroups(const PictureView& view, Canvas& metrics, RingScene& scene)
         : view_(view), metrics_(metrics), scene_(scene) {}
 
     void AddAll() {
@@ -434,7 +435,7 @@ class MessageGroups {
         return result;
     }
 
-    const View& view_;
+    const PictureView& view_;
     Canvas& metrics_;
     RingScene& scene_;
     const float size_ = MessageSizeOf(scene_);
@@ -576,7 +577,7 @@ void SpreadMessages(RingScene& scene) {
 }
 
 // Writes the size of the first large message on each link below its symbol.
-void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
+void AddSizes(const PictureView& view, Canvas& metrics, RingScene& scene) {
     const float gap = view.theme.spacing.tight;
     const TextStyle style{view.theme.text, scene.spec.min_font_size, FontKind::kSemiBold,
                           Align::kCenter};
@@ -593,14 +594,14 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
-const char* VoteName(const View& view, bool is_granted, bool is_pre_vote) {
+const char* VoteName(const PictureView& view, bool is_granted, bool is_pre_vote) {
     return view.Say(!is_granted   ? _("denial", "an arrow")
                     : is_pre_vote ? _("pre-vote", "an arrow")
                                   : _("vote", "an arrow"));
 }
 
 // Returns what the picture calls a message of this kind.
-std::string NameOf(const View& view, const MessageSymbol& symbol) {
+std::string NameOf(const PictureView& view, const MessageSymbol& symbol) {
     using enum raft::MessageType;
     if (!raft::IsReply(symbol.type))
         return symbol.is_routine ? view.Say(_("heartbeat", "an arrow")) : raft::NameOf(symbol.type);
@@ -625,7 +626,7 @@ std::optional<int> ClutterAt(const RingScene& scene, const SceneMessage& owner, 
 }
 
 // Names one message of each kind, where the name is the easiest to read.
-void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
+void AddNames(const PictureView& view, Canvas& metrics, RingScene& scene) {
     const TextStyle style{view.theme.text_muted, scene.spec.min_font_size, FontKind::kSemiBold,
                           Align::kCenter};
     std::map<std::string, std::vector<SceneMessage*>> symbols_by_name;
@@ -659,7 +660,8 @@ void AddNames(const View& view, Canvas& metrics, RingScene& scene) {
 
 // ---- Without a legend, votes and messages are arrows ----
 
-NamedArrow VoteArrow(const View& view, raft::NodeId candidate, bool is_granted, bool is_in_flight) {
+NamedArrow VoteArrow(const PictureView& view, raft::NodeId candidate, bool is_granted,
+                     bool is_in_flight) {
     const bool is_pre_vote = RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate;
     std::string name = VoteName(view, is_granted, is_pre_vote);
     if (is_in_flight) name = view.translator.Say(_("{answer} in flight"), {{"answer", name}});
@@ -667,7 +669,8 @@ NamedArrow VoteArrow(const View& view, raft::NodeId candidate, bool is_granted, 
 }
 
 // Returns the running leader that `server` follows in its current term, if their link is not cut.
-std::optional<raft::NodeId> FollowedLeader(const View& view, const raft::sim::Server& server) {
+std::optional<raft::NodeId> FollowedLeader(const PictureView& view,
+                                           const raft::sim::Server& server) {
     const std::optional<raft::NodeId> id = server.node().leader();
     if (!server.up() || !id || id == server.id() || !view.cluster.Has(*id)) return std::nullopt;
     const raft::sim::Server& leader = view.cluster.server(*id);
@@ -680,7 +683,7 @@ std::optional<raft::NodeId> FollowedLeader(const View& view, const raft::sim::Se
 // Returns a message of the current election of `candidate` that is on its way over this link, or
 // null.
 template <class Body>
-const Body* ElectionMessage(const View& view, raft::NodeId candidate, raft::NodeId from,
+const Body* ElectionMessage(const PictureView& view, raft::NodeId candidate, raft::NodeId from,
                             raft::NodeId to) {
     const raft::sim::Server& server = view.cluster.server(candidate);
     if (view.cluster.network().IsCut(from, to) || !view.cluster.server(to).up()) return nullptr;
@@ -696,7 +699,7 @@ const Body* ElectionMessage(const View& view, raft::NodeId candidate, raft::Node
 }
 
 // Adds the answers in `tally`, or else the requests. Returns false if that election is past.
-bool AddVoteArrows(const View& view, const QuorumTally& tally, bool shows_requests,
+bool AddVoteArrows(const PictureView& view, const QuorumTally& tally, bool shows_requests,
                    NamedArrows& arrows) {
     const raft::Term term = view.cluster.server(tally.counter).node().current_term();
     NamedArrows answers;
@@ -747,7 +750,7 @@ NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const Na
 
 }  // namespace
 
-void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
+void AddMessages(const PictureView& view, Canvas& metrics, RingScene& scene) {
     MessageGroups(view, metrics, scene).AddAll();
     if (view.style.spreads_messages && scene.messages.size() <= kSpreadMax) SpreadMessages(scene);
     AddSizes(view, metrics, scene);
@@ -762,7 +765,7 @@ void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
-NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
+NamedArrows NamedArrowsOf(const PictureView& view, const RingScene& scene) {
     NamedArrows arrows;
     std::set<raft::NodeId> counters;
     for (const QuorumTally& tally : TalliesOf(view)) {

@@ -28,8 +28,8 @@ void PaintPlate(Canvas& canvas, const Theme& theme, const SceneText& text) {
 }
 
 // A transparent `fill` or a `stroke` without width is left out.
-void PaintArea(const View& view, Canvas& canvas, const std::vector<Outline>& outlines, Color fill,
-               const Stroke& stroke) {
+void PaintArea(const PictureView& view, Canvas& canvas, const std::vector<Outline>& outlines,
+               Color fill, const Stroke& stroke) {
     for (Outline outline : outlines) {
         if (fill.a > 0) canvas.Polygon(outline, fill);
         outline.push_back(outline.front());
@@ -38,7 +38,7 @@ void PaintArea(const View& view, Canvas& canvas, const std::vector<Outline>& out
     }
 }
 
-void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
+void PaintAreas(const PictureView& view, Canvas& canvas, const RingScene& scene) {
     const Theme& theme = view.theme;
     const std::vector<std::vector<Outline>>& areas = scene.layout.areas;
     if (scene.layout.is_reseating) return;
@@ -58,7 +58,7 @@ void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
 }
 
 // Highlights the partition and the links that the latest step has cut or healed.
-void PaintNetworkChanges(const View& view, Canvas& canvas, const RingScene& scene) {
+void PaintNetworkChanges(const PictureView& view, Canvas& canvas, const RingScene& scene) {
     const raft::sim::Cluster* const earlier = view.style.earlier_cluster;
     if (earlier == nullptr || earlier->servers().size() != scene.spec.server_count ||
         scene.layout.is_reseating)
@@ -79,8 +79,8 @@ void PaintNetworkChanges(const View& view, Canvas& canvas, const RingScene& scen
     }
 }
 
-void PaintLink(const View& view, Canvas& canvas, const RingScene& scene, const SceneLink& link,
-               const Target& pointed_target) {
+void PaintLink(const PictureView& view, Canvas& canvas, const RingScene& scene,
+               const SceneLink& link, const Target& pointed_target) {
     const Theme& theme = view.theme;
     if (IsActionTarget(view, link.target())) {
         // The page asks the student to cut or heal it, so it is shown even if links are hidden.
@@ -139,7 +139,7 @@ void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
 }
 
 // The line to the server that a client has asked last is the strongest.
-void PaintCardLines(const View& view, Canvas& canvas, const RingLayout& ring,
+void PaintCardLines(const PictureView& view, Canvas& canvas, const RingLayout& ring,
                     const SceneLabel& label) {
     const RingLabel& content = label.content;
     if (content.spec.kind == LabelSpec::Kind::kState)
@@ -152,7 +152,7 @@ void PaintCardLines(const View& view, Canvas& canvas, const RingLayout& ring,
 }
 
 // Paints the banner of an injected bug, or else the modes.
-void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
+void PaintHeader(const PictureView& view, Canvas& canvas, const RingScene& scene) {
     const Theme& theme = view.theme;
     const Rect bounds = scene.header_area.Inset(theme.spacing.tight);
     if (bounds.height() <= 0) return;
@@ -162,7 +162,7 @@ void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
                    {theme.text_muted, scene.spec.min_font_size}, bounds.width());
 }
 
-void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
+void PaintMessage(const PictureView& view, Canvas& canvas, const SceneMessage& symbol,
                   const Target& pointed_target) {
     MessagePlacement placement = symbol.placement;
     // Messages that are lost, or wait at a cut, were sent at different times. Their number tells
@@ -203,7 +203,7 @@ void PaintArrow(const Theme& theme, Canvas& canvas, const NamedArrow& arrow, Vec
 }
 
 // Paints the arrows, and a key to the arrows and the cuts below the ring.
-void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) {
+void PaintNamedArrows(const PictureView& view, Canvas& canvas, const RingScene& scene) {
     constexpr float kSampleGap = 3;  // In pixels: between a sample in the key and its name.
     const Theme& theme = view.theme;
     const RingLayout& ring = scene.layout;
@@ -248,7 +248,7 @@ void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) 
 
 }  // namespace
 
-void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
+void PaintCluster(const PictureView& view, Canvas& canvas, const RingScene& scene,
                   const Target& pointed_target) {
     const Theme& theme = view.theme;
     const RingLayout& ring = scene.layout;
@@ -295,14 +295,14 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
     PaintHeader(view, canvas, scene);
 }
 
-void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
+void PaintMessages(const PictureView& view, Canvas& canvas, const RingScene& scene,
                    const Target& pointed_target) {
     if (view.style.labels_in_place) return PaintNamedArrows(view, canvas, scene);
     for (auto symbol = scene.messages.rbegin(); symbol != scene.messages.rend(); ++symbol)
         PaintMessage(view, canvas, *symbol, pointed_target);
 }
 
-void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
+void DrawBugBanner(const PictureView& view, Canvas& canvas, const Rect& bounds) {
     constexpr float kTilt = 0.14F;  // In radians, counterclockwise.
     constexpr float kHalfHeightEms = 0.65F;
     const Theme& theme = view.theme;

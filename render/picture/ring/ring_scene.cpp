@@ -16,7 +16,7 @@ namespace {
 
 constexpr float kLinkHitRadius = 0.16F;  // In disc radii.
 
-SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec2 corner) {
+SceneText OmissionNote(const PictureView& view, Canvas& metrics, std::size_t count, Vec2 corner) {
     SceneText note{
         view.translator.Count(count, _("{n} label omitted"), _("{n} labels omitted")),
         {view.theme.text_muted, view.theme.font_size.tiny, FontKind::kRegular, Align::kCenter}};
@@ -25,7 +25,7 @@ SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec
 }
 
 // Returns the spec without its labels, and sets the scene's header.
-RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingScene& scene) {
+RingSpec RingSpecOf(const PictureView& view, Canvas& metrics, const Rect& area, RingScene& scene) {
     constexpr float kBaseFontSize = 9;
     constexpr float kFontPerSide = 0.017F;  // Added for each pixel of the area's shorter side.
     constexpr float kCaptionRoomEms = 6;
@@ -53,11 +53,9 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
         if (sides.empty()) sides = spec.partition_sides;
         if (sides.size() == spec.server_count) spec.seating_sides = sides;
     }
-    if (style.can_move_servers &&
-        view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
-        spec.custom_positions = view.ui.custom_server_positions;
+    spec.custom_positions = style.server_positions;
     // No label may move a server. Figures are laid out for all their labels in advance.
-    if (!style.shares_ring_layout) {
+    if (!style.is_still) {
         spec.caption_room =
             std::min(kCaptionRoomEms * font_size, kCaptionRoomShareMax * area.width());
         spec.expected_labels = ExpectedLabelsOf(view, metrics, font_size);
@@ -82,7 +80,7 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
     return spec;
 }
 
-void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outsiders,
+void AddServers(const PictureView& view, Canvas& metrics, const std::vector<Slot>& outsiders,
                 RingScene& scene) {
     RingLayout& ring = scene.layout;
     for (const Slot slot : ShownSlots(view)) {
@@ -110,7 +108,7 @@ void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outs
 }
 
 // Writes the link's latency and loss on it, or beside a short link.
-void AddLinkNote(const View& view, Canvas& metrics, std::string text, SceneLink& link,
+void AddLinkNote(const PictureView& view, Canvas& metrics, std::string text, SceneLink& link,
                  RingScene& scene) {
     RingLayout& ring = scene.layout;
     const TextStyle style{view.theme.text_muted, scene.spec.min_font_size, FontKind::kRegular,
@@ -137,13 +135,13 @@ void AddLinkNote(const View& view, Canvas& metrics, std::string text, SceneLink&
 }
 
 // The cut between two sides stands for all links across it.
-void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
+void AddLinks(const PictureView& view, Canvas& metrics, RingScene& scene) {
     const raft::sim::Network& network = view.cluster.network();
     const std::vector<std::size_t>& sides = scene.spec.partition_sides;
     const bool is_fully_linked = scene.spec.server_count <= kFullyLinkedServersMax;
     const bool has_holds = !network.hold_filters().empty();
     const bool shows_links = view.Shows(raft::sim::ScreenPart::kLinks);
-    const Target& selected = view.ui.selected_target;
+    const Target& selected = view.input.selected_target;
     scene.links.reserve(scene.servers.size() * scene.servers.size() / 2);
     for (const SceneServer& first : scene.servers) {
         for (const SceneServer& second : scene.servers) {
@@ -203,7 +201,7 @@ HitArea HitAreaOf(const SceneMessage& symbol) {
 
 }  // namespace
 
-RingScene RingSceneOf(const View& view, Canvas& metrics, const Rect& area,
+RingScene RingSceneOf(const PictureView& view, Canvas& metrics, const Rect& area,
                       const std::function<RingLayout(const RingSpec&)>& lay_out) {
     RingScene scene;
     scene.spec = RingSpecOf(view, metrics, area, scene);
@@ -249,7 +247,7 @@ std::vector<HitArea> HitAreasOf(const RingScene& scene) {
     return areas;
 }
 
-Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touch_radius) {
+Target TargetAt(const PictureView& view, const RingScene& scene, Vec2 point, float touch_radius) {
     // In disc radii. A server takes precedence over messages only in its core.
     constexpr float kServerCore = 0.8F;
     constexpr float kServerReach = 1.15F;
@@ -284,7 +282,7 @@ Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touc
     return nearest;
 }
 
-std::string ModesText(const View& view) {
+std::string ModesText(const PictureView& view) {
     if (!view.style.shows_modes || view.cluster.is_draw_only()) return {};
     if (!view.cluster.Knows(Knowledge::kInternals)) return view.Say(_("Imported trace"));
     const raft::sim::ClusterOptions& options = view.cluster.options();
@@ -299,11 +297,11 @@ std::string ModesText(const View& view) {
     return text;
 }
 
-std::string BugBannerText(const View& view) {
+std::string BugBannerText(const PictureView& view) {
     constexpr std::size_t kNamedBugsMax = 3;
     const std::size_t count = view.cluster.options().node.bugs.List().size();
     if (count == 0) return {};
-    if (!view.style.names_bugs)
+    if (view.style.is_for_newcomers)
         return view.translator.Say(_("Not Raft: a rule is broken on purpose"));
     std::string names = raft::sim::BugNames(view.cluster.options(), " · ", kNamedBugsMax);
     if (count > kNamedBugsMax) {

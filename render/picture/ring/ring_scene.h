@@ -17,7 +17,7 @@
 #include "render/picture/parts/symbols.h"
 #include "render/picture/ring/ring_labels.h"
 #include "render/picture/ring/ring_layout.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -104,12 +104,12 @@ struct RingScene {
 // Lays out the view's cluster in `area`. `metrics` only measures text. `lay_out` stands in for
 // `LayOutRing`, so that a window can reuse its result and move toward it.
 [[nodiscard]] RingScene RingSceneOf(
-    const View& view, Canvas& metrics, const Rect& area,
+    const PictureView& view, Canvas& metrics, const Rect& area,
     const std::function<RingLayout(const RingSpec&)>& lay_out = [](const RingSpec& spec) {
         return LayOutRing(spec);
     });
 // The last step of `RingSceneOf`: adds the messages, and the breaks in the lines to clients.
-void AddMessages(const View& view, Canvas& metrics, RingScene& scene);
+void AddMessages(const PictureView& view, Canvas& metrics, RingScene& scene);
 
 // With `labels_in_place`, an arrow for a vote, a message, an annotation, or a follower's leader.
 struct NamedArrow {
@@ -121,7 +121,7 @@ struct NamedArrow {
 using NamedArrows = std::map<std::pair<raft::NodeId, raft::NodeId>, NamedArrow>;
 
 // Returns at most one arrow for each direction of a link. REQUIRES: `view.report` is set.
-[[nodiscard]] NamedArrows NamedArrowsOf(const View& view, const RingScene& scene);
+[[nodiscard]] NamedArrows NamedArrowsOf(const PictureView& view, const RingScene& scene);
 
 // Returns the side length of a message's symbol, in pixels.
 [[nodiscard]] float MessageSizeOf(const RingScene& scene);
@@ -129,21 +129,21 @@ using NamedArrows = std::map<std::pair<raft::NodeId, raft::NodeId>, NamedArrow>;
 [[nodiscard]] std::vector<HitArea> HitAreasOf(const RingScene& scene);
 // Returns the server, message or link at `point`, or else the background. A finger may miss by
 // `touch_radius` pixels.
-[[nodiscard]] Target TargetAt(const View& view, const RingScene& scene, Vec2 point,
+[[nodiscard]] Target TargetAt(const PictureView& view, const RingScene& scene, Vec2 point,
                               float touch_radius = 0);
 
 // Paints all but the messages. `pointed_target` is under the pointer, or has the keyboard focus.
-void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
+void PaintCluster(const PictureView& view, Canvas& canvas, const RingScene& scene,
                   const Target& pointed_target = {});
-void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
+void PaintMessages(const PictureView& view, Canvas& canvas, const RingScene& scene,
                    const Target& pointed_target = {});
 
 // Names the modes in which the cluster does not run by itself, and any limit on the bandwidth.
-[[nodiscard]] std::string ModesText(const View& view);
+[[nodiscard]] std::string ModesText(const PictureView& view);
 // Returns the text of the banner that names the injected bugs; empty if there are none.
-[[nodiscard]] std::string BugBannerText(const View& view);
+[[nodiscard]] std::string BugBannerText(const PictureView& view);
 
 // Returns the layout that the cluster picture had when it was last drawn. Empty before that.
-[[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
+[[nodiscard]] const RingLayout& LastRingLayout(ViewStateStore& script_view_state);
 
 }  // namespace render::views

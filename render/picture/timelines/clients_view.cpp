@@ -98,10 +98,10 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
 }
 
 // Returns all operations, ordered by invocation.
-std::map<sim::RequestId, Operation> AllOperations(const View& view) {
+std::map<sim::RequestId, Operation> AllOperations(const PictureView& view) {
     std::map<sim::RequestId, Operation> operations;
     std::vector<sim::EventId> violating_events;
-    for (const sim::Event& event : view.app_state.recent_events.major_events()) {
+    for (const sim::Event& event : view.past.recent_events.major_events()) {
         const auto* step = std::get_if<sim::RequestEvent>(&event.body);
         if (step != nullptr && step->step != RequestStep::kExecutedAgain) {
             TakeStep(event, *step, view.translator, operations[step->request_id]);
@@ -145,7 +145,7 @@ void StackOperations(ClientLane& lane) {
 }
 
 // Returns a lane for each client that has an operation overlapping the range.
-std::vector<ClientLane> LanesWithin(const View& view, double from, double to) {
+std::vector<ClientLane> LanesWithin(const PictureView& view, double from, double to) {
     constexpr std::size_t kDrawnMax = 300;
     std::map<raft::ClientId, ClientLane> lanes;
     for (auto& [id, operation] : AllOperations(view)) {
@@ -182,7 +182,7 @@ MsgId WordsOf(raft::sim::Client::SessionState session) {
     RAFT_CHECK(false);
 }
 
-std::string SessionOf(const View& view, raft::ClientId id) {
+std::string SessionOf(const PictureView& view, raft::ClientId id) {
     for (const sim::Client& client : view.cluster.clients()) {
         if (client.id != id) continue;
         return view.translator.Say(WordsOf(client.session_state),
@@ -191,7 +191,7 @@ std::string SessionOf(const View& view, raft::ClientId id) {
     return {};
 }
 
-std::vector<std::string> OperationHint(const View& view, const Operation& operation) {
+std::vector<std::string> OperationHint(const PictureView& view, const Operation& operation) {
     const auto say = [&](const MsgId& text, const Placeholders& placeholders) {
         return view.translator.Say(text, placeholders);
     };
@@ -233,7 +233,7 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
 // ---- The time axis ----
 
 struct ClientsFrame {
-    const View& view;
+    const PictureView& view;
     ClientsState& state;
     double from = 0;  // The visible range in microseconds.
     double to = 0;
@@ -281,8 +281,8 @@ Color OperationColor(const Theme& theme, RequestStatus status) {
 
 // Marks the end of an operation with an icon, so that its state does not depend on color: an
 // arrowhead while it waits, a cross if it did not succeed, and a warning if it is not linearizable.
-void DrawOperationSign(const View& view, Canvas& canvas, const Rect& box, RequestStatus status,
-                       bool violates_linearizability) {
+void DrawOperationSign(const PictureView& view, Canvas& canvas, const Rect& box,
+                       RequestStatus status, bool violates_linearizability) {
     const Theme& theme = view.theme;
     const float size = theme.font_size.tiny;
     const Vec2 corner{box.max.x, box.min.y};
@@ -466,7 +466,7 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
 }
 
 // Draws as much of the legend as fits.
-void DrawClientsKey(const View& view, Canvas& canvas, Vec2 at, float right) {
+void DrawClientsKey(const PictureView& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.text_muted, theme.font_size.tiny};
     const auto sample = [&](const MsgId& text, bool is_read, RequestStatus status, bool has_retry) {
@@ -507,7 +507,7 @@ std::vector<const sim::Server*> LeaseHolders(const sim::Cluster& cluster) {
 
 void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
                 const std::vector<const sim::Server*>& holders, Vec2 at, float right) {
-    const View& view = frame.view;
+    const PictureView& view = frame.view;
     const Theme& theme = view.theme;
     const float pitch = kLeaseRowHeight * theme.scale;
     canvas.Text(at + Vec2{0, pitch / 2}, view.Say(_("Leases")),
@@ -539,7 +539,7 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
 }
 
 // Returns the visible range: the user's choice, or else the recent past with a small margin ahead.
-ClientsFrame FrameOf(const View& view) {
+ClientsFrame FrameOf(const PictureView& view) {
     constexpr double kLookaheadFraction = 0.2;  // Leaves room for the label of the latest request.
     ClientsState& state = view.ViewState<ClientsState>();
     if (const std::optional<TimeRange>& range = view.style.time_range) {
@@ -559,7 +559,7 @@ ClientsFrame FrameOf(const View& view) {
 
 }  // namespace
 
-void DrawClients(const View& view, const Rect& area) {
+void DrawClients(const PictureView& view, const Rect& area) {
     constexpr float kFooterlessHeightMax = 200;  // Of the panel, in unscaled pixels.
     if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     const Theme& theme = view.theme;

@@ -44,22 +44,22 @@ enum class ArrowLabels : std::uint8_t {
 };
 
 // Returns the arrow's message, valid until the next call, or null if its event is unavailable.
-const raft::Message* MessageOf(const View& view, const MessageArrow& arrow) {
-    const sim::Event* const event = view.app_state.find_event(arrow.send_event_id);
+const raft::Message* MessageOf(const PictureView& view, const MessageArrow& arrow) {
+    const sim::Event* const event = view.past.find_event(arrow.send_event_id);
     const auto* const message_event =
         event == nullptr ? nullptr : std::get_if<sim::MessageEvent>(&event->body);
     return message_event == nullptr ? nullptr : &message_event->message;
 }
 
 // Returns "term=2" and so on.
-std::vector<std::string> FieldsOf(const View& view, const MessageArrow& arrow) {
+std::vector<std::string> FieldsOf(const PictureView& view, const MessageArrow& arrow) {
     const raft::Message* const message = MessageOf(view, arrow);
     if (message == nullptr) return {};
     return RpcFieldTexts(*message, SettingsOf(view));
 }
 
 // Returns "RequestVote: term=2, lastLogIndex=4".
-std::string KeyTextOf(const View& view, const MessageArrow& arrow) {
+std::string KeyTextOf(const PictureView& view, const MessageArrow& arrow) {
     std::string text = raft::NameOf(*arrow.type);
     const char* separator = ": ";
     for (const std::string& field : FieldsOf(view, arrow))
@@ -68,7 +68,7 @@ std::string KeyTextOf(const View& view, const MessageArrow& arrow) {
 }
 
 // Names a range of entries, or a single one by its command. `last_entry` may be null.
-std::string EntriesText(const View& view, raft::Index first, raft::Index last,
+std::string EntriesText(const PictureView& view, raft::Index first, raft::Index last,
                         const raft::Entry* last_entry) {
     const std::string index = std::to_string(first);
     if (first < last) {
@@ -80,9 +80,9 @@ std::string EntriesText(const View& view, raft::Index first, raft::Index last,
 }
 
 // Returns whether the receiver of `arrow` advances its commitIndex on its arrival.
-bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
+bool AdvancesCommit(const PictureView& view, const MessageArrow& arrow) {
     if (arrow.fate != MessageArrow::Fate::kDelivered) return false;
-    const sim::SummaryReader path(view.app_state.history);
+    const sim::SummaryReader path(view.past.history);
     bool advances = false;
     path.Each(path.LastEventUntil(arrow.ends_at - 1) + 1, path.LastEventUntil(arrow.ends_at),
               [&](sim::EventId /*id*/, Micros /*at*/, const sim::EventSummary& event) {
@@ -93,7 +93,7 @@ bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
 }
 
 // In a figure, a heartbeat that advances the follower's commitIndex is labeled with leaderCommit.
-std::string HeartbeatText(const View& view, const MessageArrow& arrow) {
+std::string HeartbeatText(const PictureView& view, const MessageArrow& arrow) {
     const bool is_news = view.style.time_range && view.Shows(sim::ScreenPart::kCommit) &&
                          view.cluster.Knows(Knowledge::kInternals) && AdvancesCommit(view, arrow);
     const raft::Message* const message = is_news ? MessageOf(view, arrow) : nullptr;
@@ -104,7 +104,7 @@ std::string HeartbeatText(const View& view, const MessageArrow& arrow) {
 }
 
 // Returns what a request carries, or else its name. REQUIRES: it is no reply.
-std::string ContentOf(const View& view, const MessageArrow& arrow) {
+std::string ContentOf(const PictureView& view, const MessageArrow& arrow) {
     if (arrow.is_heartbeat) return HeartbeatText(view, arrow);
     const bool is_append = arrow.type == MessageType::kAppendEntries;
     const raft::Message* const message = is_append ? MessageOf(view, arrow) : nullptr;
@@ -119,7 +119,7 @@ std::string ContentOf(const View& view, const MessageArrow& arrow) {
 }
 
 // Returns "write x=1" for a client's request, and "ok", "x=1" or the like for an answer.
-std::string ContentOf(const View& view, const sim::Clients& clients,
+std::string ContentOf(const PictureView& view, const sim::Clients& clients,
                       const sim::ClientMessage& message) {
     const sim::Reply& reply = message.content;
     const sim::Request& request = *clients.RequestOf(reply.request_id);
@@ -143,8 +143,8 @@ std::string ContentOf(const View& view, const sim::Clients& clients,
 }
 
 // Returns "commit x=1" or "commit entries 2–4".
-std::string ContentOf(const View& view, const CommitMark& mark) {
-    const sim::Event* const event = view.app_state.find_event(mark.event_id);
+std::string ContentOf(const PictureView& view, const CommitMark& mark) {
+    const sim::Event* const event = view.past.find_event(mark.event_id);
     const auto* const commit =
         event == nullptr ? nullptr : sim::NodeEventAs<raft::CommitAdvanced>(*event);
     if (commit == nullptr) return view.Say(_("commit"));
@@ -168,7 +168,7 @@ TextStyle LaneNameStyle(const Theme& theme) {
 }
 
 // Returns the part of `area` that the names, the time axis and any braces leave to the lanes.
-Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
+Rect LanesAreaOf(const PictureView& view, Canvas& canvas, const Rect& area) {
     constexpr float kTimeAxisHeight = 26;  // In unscaled pixels.
     const Theme& theme = view.theme;
     float names_width = 0;
@@ -184,7 +184,7 @@ Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
 class Diagram {
   public:
     // `pitch` is the distance between lanes in a figure. On screen, they fill the area.
-    Diagram(const View& view, Canvas& canvas, const Rect& area, const DiagramScene& scene,
+    Diagram(const PictureView& view, Canvas& canvas, const Rect& area, const DiagramScene& scene,
             float pitch = 0)
         : view_(view),
           theme_(view.theme),
@@ -347,7 +347,7 @@ class Diagram {
             const std::array middle{Vec2{(left + right) / 2, y + theme_.font_size.tiny * 0.7F}};
             Write(middle, view_.Say(_("link cut")), LabelStyle());
         };
-        sim::SummaryReader(view_.app_state.history)
+        sim::SummaryReader(view_.past.history)
             .Each(
                 1, view_.cluster.last_event(),
                 [&](EventId, Micros at, const sim::EventSummary& event_summary) {
@@ -361,7 +361,7 @@ class Diagram {
     }
 
     void DrawLanes() {
-        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        const Lanes lanes(view_.past.history, Lanes::Until::kNow);
         const auto start = static_cast<double>(scene_.axis.start());
         for (const std::size_t lane : shown_lanes_) {
             if (IsClient(lane)) {
@@ -943,7 +943,7 @@ class Diagram {
         return true;
     }
 
-    const View& view_;
+    const PictureView& view_;
     const Theme& theme_;
     Canvas& canvas_;
     const Rect area_;
@@ -964,7 +964,7 @@ class Diagram {
 
 // Draws a figure, with the lanes as far apart as its labels require. Fields that do not fit on the
 // arrows are listed in a key, and if there are too many for that, the labels are brief.
-void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
+void DrawDiagramFigure(const PictureView& view, Canvas& canvas, const Rect& area,
                        const DiagramScene& scene) {
     constexpr float kPitchMax = 170;
     constexpr float kPitchStep = 18;
@@ -1011,7 +1011,7 @@ void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
 
 }  // namespace
 
-void DrawDiagram(const View& view, const Rect& area) {
+void DrawDiagram(const PictureView& view, const Rect& area) {
     BeginPanel("###diagram", area, view.theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const Rect lanes = LanesAreaOf(view, canvas, area);

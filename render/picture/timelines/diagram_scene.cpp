@@ -28,8 +28,8 @@ constexpr EventId kSearchedEventCount = 10'000;
 constexpr float kLabeledHopWidthMin = 24;  // In unscaled pixels; see `HopOf`.
 
 // Returns the messages that end at `start` or later and were sent until `end`, in the order sent.
-std::vector<MessageArrow> ArrowsWithin(const View& view, const SummaryReader& path, Micros start,
-                                       Micros end) {
+std::vector<MessageArrow> ArrowsWithin(const PictureView& view, const SummaryReader& path,
+                                       Micros start, Micros end) {
     using enum MessageArrow::Fate;
     std::vector<MessageArrow> arrows;
     const EventId last =
@@ -107,7 +107,7 @@ Micros RememberedFrom(const raft::sim::Clients& clients) {
 }
 
 // Adds the requests and answers of clients, except for generated load, which would hide the rest.
-void AddClientArrows(const View& view, const raft::sim::Clients& clients, TimeInterval range,
+void AddClientArrows(const PictureView& view, const raft::sim::Clients& clients, TimeInterval range,
                      std::vector<MessageArrow>& arrows) {
     using enum MessageArrow::Fate;
     const auto lane_of = [&](raft::NodeId server, raft::ClientId id) -> std::size_t {
@@ -143,9 +143,9 @@ void AddClientArrows(const View& view, const raft::sim::Clients& clients, TimeIn
 }
 
 // Sets `scene.earlier_cluster` if needed. Returns the time from which client messages are known.
-Micros RecallClients(const View& view, TimeInterval range, DiagramScene& scene) {
+Micros RecallClients(const PictureView& view, TimeInterval range, DiagramScene& scene) {
     if (range.end < view.cluster.now() && RememberedFrom(scene.clients(view)) > range.start) {
-        raft::sim::History& history = view.app_state.history;
+        raft::sim::History& history = view.past.history;
         scene.earlier_cluster = std::make_shared<const raft::sim::Cluster>(
             history.At(history.CursorAt(history.branch(), range.end)));
     }
@@ -153,7 +153,7 @@ Micros RecallClients(const View& view, TimeInterval range, DiagramScene& scene) 
 }
 
 // Adds the leaders' commits at the times that `scene` shows.
-void AddCommitMarks(const View& view, const SummaryReader& path, DiagramScene& scene) {
+void AddCommitMarks(const PictureView& view, const SummaryReader& path, DiagramScene& scene) {
     const EventId last = std::min(path.LastEventUntil(scene.end_time), view.cluster.last_event());
     for (const auto& [start, end] : scene.axis.intervals()) {
         path.Each(path.LastEventUntil(start - 1) + 1, std::min(path.LastEventUntil(end), last),
@@ -176,7 +176,7 @@ bool Shows(const DiagramScene& scene, const MessageArrow& arrow) {
 }
 
 // Returns one hop: the usual flight time of a message, which is the layout's unit of time.
-Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
+Micros HopOf(const PictureView& view, const std::vector<MessageArrow>& arrows) {
     std::vector<Micros> flights;
     for (const MessageArrow& arrow : arrows) {
         if (arrow.fate == MessageArrow::Fate::kDelivered && arrow.ends_at > arrow.sent_at)
@@ -194,8 +194,8 @@ Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
 // Chooses the intervals of time that the diagram shows, from the times that they must contain.
 class IntervalChooser {
   public:
-    IntervalChooser(const View& view, const std::vector<MessageArrow>& arrows, TimeInterval range,
-                    float width)
+    IntervalChooser(const PictureView& view, const std::vector<MessageArrow>& arrows,
+                    TimeInterval range, float width)
         : view_(view),
           arrows_(arrows),
           start_(range.start),
@@ -259,7 +259,7 @@ class IntervalChooser {
 
     // Adds the changes of roles, the milestones, and the times that the script points at.
     void AddMarks() {
-        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        const Lanes lanes(view_.past.history, Lanes::Until::kNow);
         const auto start = static_cast<double>(start_);
         for (const Slot slot : ShownSlots(view_)) {
             for (const LaneSpan& span : lanes.Spans(slot, start, static_cast<double>(end_))) {
@@ -279,7 +279,7 @@ class IntervalChooser {
 
     // A heartbeat from which a follower learns of a commit is not idle time.
     void AddCommits() {
-        const SummaryReader path(view_.app_state.history);
+        const SummaryReader path(view_.past.history);
         const EventId last = std::min(path.LastEventUntil(end_), view_.cluster.last_event());
         path.Each(path.LastEventUntil(start_ - 1) + 1, last,
                   [&](EventId /*id*/, Micros at, const EventSummary& event) {
@@ -396,7 +396,7 @@ class IntervalChooser {
         return start;
     }
 
-    const View& view_;
+    const PictureView& view_;
     const std::vector<MessageArrow>& arrows_;
     Micros start_;
     const Micros end_;
@@ -409,16 +409,16 @@ class IntervalChooser {
 
 }  // namespace
 
-const raft::sim::Clients& DiagramScene::clients(const View& view) const {
+const raft::sim::Clients& DiagramScene::clients(const PictureView& view) const {
     return (earlier_cluster ? *earlier_cluster : view.cluster).simulation().clients;
 }
 
-bool ClientsShareLane(const View& view) {
+bool ClientsShareLane(const PictureView& view) {
     constexpr std::size_t kClientLanesMax = 3;
     return view.cluster.clients().size() > kClientLanesMax;
 }
 
-std::vector<std::string> LaneNames(const View& view) {
+std::vector<std::string> LaneNames(const PictureView& view) {
     std::vector<std::string> names(view.cluster.servers().size());
     for (const Slot slot : ShownSlots(view)) names[slot] = view.translator.Server(NodeAt(slot));
     if (!view.Shows(raft::sim::ScreenPart::kClients)) return names;
@@ -431,10 +431,10 @@ std::vector<std::string> LaneNames(const View& view) {
     return names;
 }
 
-DiagramScene DiagramSceneOf(const View& view, float left, float right) {
+DiagramScene DiagramSceneOf(const PictureView& view, float left, float right) {
     constexpr std::size_t kArrowsMax = 400;  // More would be unreadable.
     constexpr Micros kLengthWithoutMessages = 300 * raft::sim::kSecond;
-    const SummaryReader path(view.app_state.history);
+    const SummaryReader path(view.past.history);
     const std::optional<TimeRange>& range = view.style.time_range;
     const Micros end = range ? range->end : view.cluster.now();
     // An imported trace may have too few messages to be divided into steps.

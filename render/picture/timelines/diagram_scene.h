@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "render/picture/timelines/time_axis.h"
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -53,19 +53,19 @@ struct DiagramScene {
     std::shared_ptr<const raft::sim::Cluster> earlier_cluster{};
 
     // Returns the owner of the client messages and of their requests.
-    [[nodiscard]] const raft::sim::Clients& clients(const View& view) const;
+    [[nodiscard]] const raft::sim::Clients& clients(const PictureView& view) const;
 };
 
 // Returns whether there are so many clients that they share one lane.
-[[nodiscard]] bool ClientsShareLane(const View& view);
+[[nodiscard]] bool ClientsShareLane(const PictureView& view);
 // Returns the name of each lane: first those of the servers (S1 is 0), then those of the clients.
 // The name of a hidden lane is empty.
-[[nodiscard]] std::vector<std::string> LaneNames(const View& view);
+[[nodiscard]] std::vector<std::string> LaneNames(const PictureView& view);
 
 // Lays out the time from x = `left` to `right`. A range with an explicit start is drawn to scale.
 // Otherwise it shows as many of the latest steps as fit, where a step is a run of messages without
 // a pause, and cuts out the idle time between them, along with its heartbeats. No arrow crosses a
 // break. If there are too many messages, keeps the latest and sets the error in `view.report`.
-[[nodiscard]] DiagramScene DiagramSceneOf(const View& view, float left, float right);
+[[nodiscard]] DiagramScene DiagramSceneOf(const PictureView& view, float left, float right);
 
 }  // namespace render::views

@@ -71,9 +71,9 @@ void NoteTerm(TermHistory& term_history, std::size_t server, const StateBand& ba
     });
 }
 
-const std::vector<TermRecord>& TermsOf(const View& view) {
-    const raft::sim::History& history = view.app_state.history;
-    TermHistory& term_history = view.SessionViewState<TermHistory>();
+const std::vector<TermRecord>& TermsOf(const PictureView& view) {
+    const raft::sim::History& history = view.past.history;
+    TermHistory& term_history = view.ScriptViewState<TermHistory>();
     if (!term_history.reader.CanContinue(history)) term_history = {};
     term_history.last_candidacy_terms.resize(history.cluster().servers().size());
     term_history.reader.Read(history, [&](std::size_t server, const StateBand& band) {
@@ -112,7 +112,7 @@ void DrawElection(Canvas& canvas, const Theme& theme, const Rect& rect, const Te
 
 class TermStrip {
   public:
-    TermStrip(const View& view, const Rect& area)
+    TermStrip(const PictureView& view, const Rect& area)
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
@@ -183,7 +183,7 @@ class TermStrip {
         return view_.translator.Say(text, placeholders);
     }
 
-    [[nodiscard]] double Now() const { return static_cast<double>(view_.app_state.history.now()); }
+    [[nodiscard]] double Now() const { return static_cast<double>(view_.past.history.now()); }
     [[nodiscard]] Block BlockOf(std::size_t i) const {
         const TermRecord& term = *terms_[i];
         const double to = i + 1 < terms_.size() ? static_cast<double>(terms_[i + 1]->first_band.at)
@@ -201,7 +201,7 @@ class TermStrip {
     [[nodiscard]] std::vector<LaneSpan> LeadingSpans(const Block& block) const {
         if (!HasLeader(block)) return {};
         const TermRecord& term = *terms_[block.last];
-        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        const Lanes lanes(view_.past.history, Lanes::Until::kNow);
         std::vector<LaneSpan> leading;
         for (const TermLeader& leader : term.leaders) {
             std::vector<LaneSpan> spans = lanes.Spans(leader.slot, block.from, block.to);
@@ -531,11 +531,11 @@ class TermStrip {
     // Describes the vote count that elected `leader`; empty if it is unavailable.
     [[nodiscard]] std::string VotesOf(const TermLeader& leader) const {
         const raft::sim::EventId election_event_id =
-            EventStartingBand(view_.app_state.history, leader.election_band, 0, leader.slot,
+            EventStartingBand(view_.past.history, leader.election_band, 0, leader.slot,
                               raft::sim::SummaryKind::kRole);
         // The deciding vote is the event just before the role change.
         const raft::sim::Event* const event =
-            election_event_id == 0 ? nullptr : view_.app_state.find_event(election_event_id - 1);
+            election_event_id == 0 ? nullptr : view_.past.find_event(election_event_id - 1);
         const auto* const vote_counted =
             event == nullptr ? nullptr : raft::sim::NodeEventAs<raft::VoteCounted>(*event);
         if (vote_counted == nullptr) return {};
@@ -628,7 +628,7 @@ class TermStrip {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
-        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        const Lanes lanes(view_.past.history, Lanes::Until::kNow);
         for (std::size_t row = 0; const Slot slot : slots) {
             const float y = start.y + pitch * (static_cast<float>(row++) + 0.5F);
             DrawEllipsized(canvas, {start.x, y}, view_.translator.Server(NodeAt(slot)),
@@ -719,7 +719,7 @@ class TermStrip {
         return true;
     }
 
-    const View& view_;
+    const PictureView& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
     TermsViewState& state_;
@@ -739,7 +739,7 @@ class TermStrip {
 
 }  // namespace
 
-void DrawTerms(const View& view, const Rect& area) {
+void DrawTerms(const PictureView& view, const Rect& area) {
     BeginPanel("###terms", area, view.theme.panel_fill);
     TermStrip(view, area).Draw();
     EndPanel();

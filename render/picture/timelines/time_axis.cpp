@@ -53,9 +53,9 @@ std::string ClockLabel(double time, double step) {
 
 }  // namespace
 
-double EndOfRun(const View& view) {
-    const raft::sim::History& history = view.app_state.history;
-    if (view.app_state.narration.has_unseen_future) return static_cast<double>(history.now());
+double EndOfRun(const PictureView& view) {
+    const raft::sim::History& history = view.past.history;
+    if (view.subject.has_unseen_future) return static_cast<double>(history.now());
     const raft::sim::Micros end = history.branches()[history.branch()].end_position.at;
     return static_cast<double>(std::max(end, history.now()));
 }

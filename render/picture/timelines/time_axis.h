@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "render/state/view.h"
+#include "render/state/picture_view.h"
 
 namespace render::views {
 
@@ -44,7 +44,7 @@ class BrokenAxis {
 };
 
 // Returns the last time to show on this branch. A narration's future stays hidden.
-[[nodiscard]] double EndOfRun(const View& view);
+[[nodiscard]] double EndOfRun(const PictureView& view);
 
 // Returns a round tick interval such that ticks are at least `min_spacing` pixels apart when a
 // duration of `range` spans `width_pixels`.

@@ -45,10 +45,10 @@ struct ActionFixture : HeadlessScreen {
         ui.custom_server_positions = {{0.5F, 0.5F}};
         ui.user_ui_scale = 1.25F;
         ui.can_swap_screens = true;
-        ui.selected_target = {raft::course::TargetKind::kServer, 2, 0};
+        ui.picture.selected_target = {raft::course::TargetKind::kServer, 2, 0};
         if (action != nullptr && action->title == _("Drop the selected message")) {
-            ui.selected_target = {raft::course::TargetKind::kMessage,
-                                  history.cluster().network().InFlight().front()->id, 0};
+            ui.picture.selected_target = {raft::course::TargetKind::kMessage,
+                                          history.cluster().network().InFlight().front()->id, 0};
         }
         for (const raft::explain::RuleHandler& each : raft::explain::RuleHandlers()) {
             if (action != nullptr && action->title == each.name) handler = each.name.english();
@@ -71,7 +71,7 @@ struct ActionFixture : HeadlessScreen {
         for (const bool on :
              {ui.uses_classroom_names, ui.reduced_motion, ui.in_present_mode, ui.fullscreen,
               ui.swaps_screens, ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(),
-              ui.menu_popup_opened, ui.logs_show_progress, ui.is_screen_blank,
+              ui.picture.menu_popup_opened, ui.picture.logs_show_progress, ui.is_screen_blank,
               ui.uses_single_key_shortcuts, ui.captures_frame, ui.copies_captured_frame}) {
             looks.push_back(on ? 1 : 0);
         }
@@ -168,11 +168,11 @@ TEST_CASE("actions: without single-key shortcuts, no character key has an effect
         fixture.ui.uses_single_key_shortcuts = false;
         fixture.Frame();
         const Effect nothing = fixture.After({});
-        const Target selection = fixture.ui.selected_target;
+        const Target selection = fixture.ui.picture.selected_target;
         for (int key = ImGuiKey_0; key <= ImGuiKey_Z; ++key) {
             CAPTURE(std::string(ImGui::GetKeyName(static_cast<ImGuiKey>(key))));
             CHECK(fixture.After(fixture.PressChord(key)) == nothing);
-            CHECK(fixture.ui.selected_target == selection);
+            CHECK(fixture.ui.picture.selected_target == selection);
         }
         for (const KeyChord& chord : std::vector<KeyChord>{ImGuiMod_Shift | ImGuiKey_C,
                                                            ImGuiKey_Period, '+', '-', '/', '?'})
@@ -198,7 +198,7 @@ TEST_CASE("actions: the main menu works by keyboard") {
 
 TEST_CASE("actions: a disabled action shows its reason until the next action") {
     ActionFixture fixture;
-    fixture.ui.selected_target = {};
+    fixture.ui.picture.selected_target = {};
     CHECK(fixture.Press(ImGuiKey_T).empty());
     CHECK(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});

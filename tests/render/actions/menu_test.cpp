@@ -31,9 +31,9 @@ constexpr Target Server(std::uint64_t slot) {
 
 void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage::kMain) {
     screen.ui.view_state.Of<ClusterMenuRequest>().page = page;
-    screen.ui.menu_target = target;
-    screen.ui.menu_position = {300, 60};
-    screen.ui.menu_popup_opened = false;
+    screen.ui.picture.menu_target = target;
+    screen.ui.picture.menu_position = {300, 60};
+    screen.ui.picture.menu_popup_opened = false;
     screen.Frame();
     screen.Frame();
 }
@@ -86,10 +86,10 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     REQUIRE(box.Leader() != "S1");
     box.Frame();
     CHECK(box.ShowsText("to " + box.Leader()));
-    box.ui.selected_target = Server(0);
+    box.ui.picture.selected_target = Server(0);
     CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1 at-once");
     box.Play("run 2s\n");
-    box.ui.selected_target = {};
+    box.ui.picture.selected_target = {};
     CHECK(box.Key(ImGuiKey_P) == "put x 2 to " + box.Leader() + " as C2 at-once");
     box.Play("run 1s\n");
     CHECK(box.Request(0).waiting());
@@ -98,7 +98,7 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     const raft::sim::Cluster& cluster = box.history.cluster();
     CHECK(cluster.server(*cluster.leader()).node().log().last_index() == 1);
 
-    box.ui.selected_target = Server(0);
+    box.ui.picture.selected_target = Server(0);
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
     box.Play("run 1s\n");
     CHECK(box.Request(2).waiting());
@@ -158,7 +158,7 @@ TEST_CASE("action bar: the main actions need no selection, on a desktop and on a
 
 TEST_CASE("action bar: Crash remains available while the selected server is down") {
     Sandbox box;
-    box.ui.selected_target = Server(3);
+    box.ui.picture.selected_target = Server(3);
     CHECK(box.Button("###crash") == "crash S4");
     CHECK(box.Button("###crash") == "crash S1");
     CHECK(box.Button("###restart-server") == "restart S4");
@@ -185,7 +185,7 @@ TEST_CASE("partition menu: fits the window, and no row moves while it is open") 
         box.Key(ImGuiKey_X);
         const auto menu = [&] {
             for (int i = 0; i < 2; ++i) box.Frame();
-            REQUIRE(box.ui.menu_popup_opened);
+            REQUIRE(box.ui.picture.menu_popup_opened);
             const ImGuiWindow& window = *ImGui::GetCurrentContext()->OpenPopupStack[0].Window;
             return std::pair{window.Rect(), window.ContentSize.y};
         };
@@ -218,14 +218,14 @@ TEST_CASE("partition menu: a crashed server is in no majority") {
 
 TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts at once") {
     Sandbox box;
-    box.ui.selected_target = Server(2);
+    box.ui.picture.selected_target = Server(2);
     box.Key(ImGuiKey_X);
     CHECK(box.Key(ImGuiKey_Enter) == "isolate S3");
     box.Play("heal\n");
     box.Key(ImGuiKey_X);
     box.Frame();
     const Vec2 middle = Lerp(box.Ring().node_centers[3], box.Ring().node_centers[4], 0.5F);
-    REQUIRE(box.ui.menu_popup_opened);
+    REQUIRE(box.ui.picture.menu_popup_opened);
     const Vec2 outward =
         (middle - Lerp(box.Ring().node_centers[2], box.Ring().node_centers[0], 0.5F)) * 0.1F;
     CHECK(box.Run(box.Drag(middle + outward, middle - outward)) == "cut S4 S5");
@@ -293,7 +293,7 @@ TEST_CASE("action bar: a click on a server opens its menu, which blocks neither 
     CHECK(box.ShowsText("Demote to learner"));
     CHECK(box.Run(box.Click(crash)) == "crash S3");
     box.Click(box.Ring().node_centers[2]);
-    REQUIRE(box.ui.menu_popup_opened);
+    REQUIRE(box.ui.picture.menu_popup_opened);
     CHECK(box.Key(ImGuiKey_C) == "restart S3");
     box.Click(box.Ring().node_centers[2], ImGuiMouseButton_Right);
     CHECK(box.ShowsText("Demote to learner"));
@@ -319,7 +319,7 @@ TEST_CASE("menu: groups are chosen on the servers, which the menu leaves visible
     const auto pick = [&](std::initializer_list<Slot> slots) {
         box.Frame();
         for (const Slot slot : slots) CHECK(box.Click(box.Ring().node_centers[slot]).empty());
-        REQUIRE(box.ui.menu_popup_opened);
+        REQUIRE(box.ui.picture.menu_popup_opened);
         CHECK(ImGui::GetCurrentContext()->OpenPopupStack[0].Window->Pos.x >=
               box.Layout().main_view.max.x);
     };
@@ -345,7 +345,7 @@ TEST_CASE("action bar: a second click on Members closes its menu") {
     const Vec2 button = FindItem(box, box.Layout().action_bar, {"###members"}).value();
     for (const bool open : {true, false, true}) {
         box.Click(button);
-        CHECK(box.ui.menu_popup_opened == open);
+        CHECK(box.ui.picture.menu_popup_opened == open);
     }
 }
 
@@ -423,7 +423,7 @@ TEST_CASE("menu: a disabled row shows its reason and stays open") {
     Open(box, Server(1), MenuPage::kAll);
     CHECK(box.Row("Transfer leadership here").empty());
     CHECK(box.ui.toast_text == "There is no leader.");
-    CHECK(box.ui.menu_popup_opened);
+    CHECK(box.ui.picture.menu_popup_opened);
 }
 
 TEST_CASE("options: a network slider posts one command when it is released") {
@@ -579,14 +579,14 @@ TEST_CASE("menu: an event's menu shows its causes") {
 
 TEST_CASE("menu: Escape closes it and does nothing else") {
     HeadlessScreen screen;
-    screen.ui.selected_target = Server(0);
+    screen.ui.picture.selected_target = Server(0);
     Open(screen, Server(1));
-    REQUIRE(screen.ui.menu_popup_opened);
+    REQUIRE(screen.ui.picture.menu_popup_opened);
     CHECK(screen.Press(ImGuiKey_Escape).empty());
     screen.Frame();
-    CHECK_FALSE(screen.ui.menu_popup_opened);
-    CHECK(screen.ui.menu_target == raft::course::Target{});
-    CHECK(screen.ui.selected_target == Server(0));
+    CHECK_FALSE(screen.ui.picture.menu_popup_opened);
+    CHECK(screen.ui.picture.menu_target == raft::course::Target{});
+    CHECK(screen.ui.picture.selected_target == Server(0));
 }
 
 TEST_CASE("menu: Escape closes the panel's More menu") {
@@ -602,16 +602,16 @@ TEST_CASE("sandbox: with retries on, requests still go to a selected leader") {
     box.Play("set client-retry on\n");
     CHECK(box.Key(ImGuiKey_P) == "put x 1");
     box.Play("run 100ms\n");
-    box.ui.selected_target = Server(0);
+    box.ui.picture.selected_target = Server(0);
     CHECK(box.Key(ImGuiKey_P) == "put x 2 to S1 at-once");
     box.Play("run 100ms\n");
-    box.ui.selected_target = Server(2);
+    box.ui.picture.selected_target = Server(2);
     CHECK(box.Key(ImGuiKey_R) == "get x");
 }
 
 TEST_CASE("action bar: with a follower selected, Write and Read both go to the leader") {
     Sandbox box;
-    box.ui.selected_target = Server(4);
+    box.ui.picture.selected_target = Server(4);
     CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1 at-once");
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
 }
@@ -660,7 +660,7 @@ TEST_CASE("action bar: Remove takes the selected server, or a crashed one, and t
     box.Play(kFirstWrite);
     box.Play("crash S2\n");
     CHECK(box.Member("Remove S2") == "remove S2");
-    box.ui.selected_target = Server(3);
+    box.ui.picture.selected_target = Server(3);
     for (const std::string server : {"S4", "S5", "S3"})
         CHECK(box.Member("Remove " + server) == "remove " + server + " when-ready");
     CHECK(box.Member("Remove S1").empty());

@@ -251,8 +251,8 @@ TEST_CASE("lesson: a read of an absent key shows \"none\"") {
 
 TEST_CASE("lesson: in a task, a server's context menu is reduced") {
     Lesson lesson(State::kTask);
-    lesson.ui.menu_target = {raft::course::TargetKind::kServer, 0, 0};
-    lesson.ui.menu_position = {300, 60};
+    lesson.ui.picture.menu_target = {raft::course::TargetKind::kServer, 0, 0};
+    lesson.ui.picture.menu_position = {300, 60};
     lesson.Show();
     CHECK(lesson.ShowsText("Crash"));
     CHECK_FALSE(lesson.ShowsText("snapshot"));

@@ -199,12 +199,12 @@ TEST_CASE("palette: the slash key opens it, without typing a slash") {
 
 TEST_CASE("palette: Escape closes it and does nothing else; no key acts through it") {
     OpenPalette palette("");
-    palette.ui.selected_target = {raft::course::TargetKind::kServer, 2, 0};
+    palette.ui.picture.selected_target = {raft::course::TargetKind::kServer, 2, 0};
     CHECK(palette.Type("c").empty());
     CHECK(palette.Press(ImGuiKey_C).empty());
     CHECK(palette.Press(ImGuiKey_Escape).empty());
     CHECK_FALSE(palette.ui.IsOpen(Dialog::kPalette));
-    CHECK(palette.ui.selected_target.kind == raft::course::TargetKind::kServer);
+    CHECK(palette.ui.picture.selected_target.kind == raft::course::TargetKind::kServer);
 }
 
 TEST_CASE("palette: a click runs an item, and the dialog fits the smallest window") {

@@ -38,7 +38,7 @@ TEST_CASE("glossary: a variable in the Server tab has a tooltip, in both languag
         HeadlessScreen screen;
         screen.ui.language = language;
         screen.ui.dock_view = ViewById("server");
-        screen.ui.selected_target = {TargetKind::kServer, 0, 0};
+        screen.ui.picture.selected_target = {TargetKind::kServer, 0, 0};
         screen.Frame();
         REQUIRE_FALSE(screen.ShowsText(meaning));
         const Rect dock = screen.Layout().tabbed_panel;

@@ -49,7 +49,7 @@ TEST_CASE("rules: the highlight follows the focus, or a more recently selected e
     Focus(screen, Latest<raft::RoleChanged>(screen));
     CHECK(screen.ShowsText("2 of 2 required votes: {S1"));
 
-    screen.ui.selected_target = {TargetKind::kEvent, Latest<raft::VoteJudged>(screen)->id};
+    screen.ui.picture.selected_target = {TargetKind::kEvent, Latest<raft::VoteJudged>(screen)->id};
     screen.Frame();
     CHECK(screen.ShowsText("handles RequestVote from S1"));
     CHECK(screen.ShowsText("S1: lastLogTerm = 0, lastLogIndex = 0"));

@@ -17,7 +17,7 @@ constexpr const char* kCustom =
 void Look(HeadlessScreen& screen, const char* script, const raft::course::Target& target) {
     screen.Play(script);
     screen.ui.stage_view = ViewById("server");
-    screen.ui.selected_target = target;
+    screen.ui.picture.selected_target = target;
     screen.Frame();
     screen.Frame();
 }
@@ -49,14 +49,14 @@ TEST_CASE("inspector: links, entries, events and messages have their titles") {
     Look(screen, kCustom, {raft::course::TargetKind::kLink, 0, 1});
     CHECK(screen.ShowsText("link S1"));
     CHECK(screen.ShowsText("connected, 0 messages"));
-    screen.ui.selected_target = {raft::course::TargetKind::kEntry, 0, 3};
+    screen.ui.picture.selected_target = {raft::course::TargetKind::kEntry, 0, 3};
     screen.Frame();
     CHECK(screen.ShowsText("entry 3 of S1"));
     CHECK(screen.ShowsText("stored on"));
-    screen.ui.selected_target = {raft::course::TargetKind::kMessage, 999, 0};
+    screen.ui.picture.selected_target = {raft::course::TargetKind::kMessage, 999, 0};
     screen.Frame();
     CHECK(screen.ShowsText("#999 · no longer in flight"));
-    screen.ui.selected_target = {raft::course::TargetKind::kServer, 7, 0};
+    screen.ui.picture.selected_target = {raft::course::TargetKind::kServer, 7, 0};
     screen.Frame();
     CHECK(screen.ShowsText("to see its state."));
 }
@@ -70,7 +70,7 @@ TEST_CASE("inspector: a message has the fields of Figure 2, and none of an unuse
         return TypeOf(flight->message) == raft::MessageType::kAppendEntries;
     });
     REQUIRE(append != in_flight.end());
-    screen.ui.selected_target = {raft::course::TargetKind::kMessage, (*append)->id, 0};
+    screen.ui.picture.selected_target = {raft::course::TargetKind::kMessage, (*append)->id, 0};
     screen.ui.caption_open = false;
     screen.Frame();
     for (const char* name : {"prevLogIndex", "prevLogTerm", "entries", "leaderCommit", "arrives"})
@@ -96,7 +96,7 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     screen.Play("put x 1 to S2\n");
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was none"));
-    screen.ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
+    screen.ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was 0"));
 }
@@ -115,7 +115,7 @@ TEST_CASE("tooltip: appears when the pointer rests on an object") {
     screen.Frame();
     screen.MoveTo(screen.Ring().node_centers[3]);
     screen.Frame();
-    CHECK(screen.ui.hovered_target ==
+    CHECK(screen.ui.picture.hovered_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 3, 0});
     CHECK_FALSE(screen.ShowsText("only its persistent state"));
     screen.Frame();

@@ -13,7 +13,8 @@ namespace render::views::ui_state_test {
 TEST_CASE("UI state: handles select, ask and toggle") {
     UiState ui;
     ApplyToUiState(ui, Select{{raft::course::TargetKind::kServer, 2, 0}});
-    CHECK(ui.selected_target == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
+    CHECK(ui.picture.selected_target ==
+          raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     CHECK_FALSE(ui.why_event_id.has_value());
     ApplyToUiState(ui, AskWhy{42});
     CHECK(ui.why_event_id == 42);

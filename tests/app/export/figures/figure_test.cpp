@@ -37,7 +37,7 @@ std::string TriedAs(const std::string& script, const exports::FigureOptions& opt
     views::UiState ui;
     ui.language = language;
     ui.lists_events = true;
-    ui.selected_target = {raft::course::TargetKind::kServer, 0, 0};
+    ui.picture.selected_target = {raft::course::TargetKind::kServer, 0, 0};
     const auto figure = exports::DrawFigure(workspace.run(), ui, options);
     return figure.ok() ? exports::SvgOf(figure.value()) : figure.error().english();
 }

@@ -34,7 +34,8 @@ struct Screen : HeadlessScreen {
         : HeadlessScreen({1920, 1080}) {
         ui.stage_view = ViewById("internals");
         ui.side_panels_open = false;
-        if (selected) ui.selected_target = {raft::course::TargetKind::kServer, *selected, 0};
+        if (selected)
+            ui.picture.selected_target = {raft::course::TargetKind::kServer, *selected, 0};
         Show(script);
     }
     void Show(const std::string& script) {

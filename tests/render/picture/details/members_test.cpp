@@ -93,9 +93,10 @@ TEST_CASE("members: a click on a server selects it and opens its context menu") 
     HeadlessScreen screen;
     Show(screen, kLed);
     ClickItem(screen, screen.Layout().main_view, {"###token-S2"});
-    CHECK(screen.ui.selected_target ==
+    CHECK(screen.ui.picture.selected_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 1, 0});
-    CHECK(screen.ui.menu_target == raft::course::Target{raft::course::TargetKind::kServer, 1, 0});
+    CHECK(screen.ui.picture.menu_target ==
+          raft::course::Target{raft::course::TargetKind::kServer, 1, 0});
 }
 
 }  // namespace render::views::members_test

@@ -176,14 +176,15 @@ TEST_CASE("roles: a click on a token selects its server, a right click opens its
     Show(screen, "cluster 5\ntimeout S2\nrun until leader S2\ncrash S5\npause S4\n");
     const Rect stage = screen.Layout().main_view;
     ClickItem(screen, stage, {"###token-S3"});
-    CHECK(screen.ui.selected_target ==
+    CHECK(screen.ui.picture.selected_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     const auto crashed = FindItem(screen, stage, {"###token-S5"});
     REQUIRE(crashed);
-    CHECK(screen.ui.hovered_target ==
+    CHECK(screen.ui.picture.hovered_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 4, 0});
     screen.Click(*crashed, 1);
-    CHECK(screen.ui.menu_target == raft::course::Target{raft::course::TargetKind::kServer, 4, 0});
+    CHECK(screen.ui.picture.menu_target ==
+          raft::course::Target{raft::course::TargetKind::kServer, 4, 0});
 }
 
 TEST_CASE("roles: a token moves to its new state, instantly with reduced motion") {

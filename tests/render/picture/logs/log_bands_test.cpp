@@ -133,7 +133,7 @@ int CheckLayouts(HeadlessScreen& screen) {
             CheckColumns(scene);
             CheckRows(view, scene);
             for (const Index index : named) CHECK_FALSE(IsInBand(scene.row, index));
-            const Index selected = screen.ui.selected_target.secondary_id;
+            const Index selected = screen.ui.picture.selected_target.secondary_id;
             if (IsInSomeLog(cluster, selected)) CHECK_FALSE(IsInBand(scene.row, selected));
             if (scene.has_bands()) checked_count += static_cast<int>(named.size());
         });
@@ -159,7 +159,7 @@ struct LongLogs : HeadlessScreen {
     }
     // Returns a point in the band of S1's log.
     [[nodiscard]] Vec2 InBand() const { return Layout().main_view.min + Vec2{200, 80}; }
-    [[nodiscard]] Index selected_index() const { return ui.selected_target.secondary_id; }
+    [[nodiscard]] Index selected_index() const { return ui.picture.selected_target.secondary_id; }
 };
 
 }  // namespace
@@ -182,7 +182,8 @@ TEST_CASE(
             script += commands;
             INFO(script);
             TryToPlay(screen, commands);
-            screen.ui.selected_target = {TargetKind::kEntry, 0, random() % 2 * (random() % 200)};
+            screen.ui.picture.selected_target = {TargetKind::kEntry, 0,
+                                                 random() % 2 * (random() % 200)};
             for (int step = 0; step < 10; ++step) {
                 const raft::sim::ForwardStep forward(screen.history, raft::sim::StepSize::kRound);
                 while (!forward.IsComplete(screen.history, nullptr) && screen.history.StepEvent()) {
@@ -275,7 +276,7 @@ TEST_CASE_FIXTURE(LongLogs,
                   "bands: a click makes an entry a cell, and the wheel or a drag moves by one") {
     Click(InBand());
     const Index index = selected_index();
-    REQUIRE(ui.selected_target.kind == TargetKind::kEntry);
+    REQUIRE(ui.picture.selected_target.kind == TargetKind::kEntry);
     REQUIRE((index > 20 && index < 180));
     CHECK_FALSE(IsInBand(Scene().row, index));
     for (int i = 0; i < 4; ++i) {
@@ -329,11 +330,11 @@ TEST_CASE("logs: in a low window, a second tally changes neither the rows nor th
 }
 
 TEST_CASE_FIXTURE(LongLogs, "bands: Tab reaches the logs, and the arrow keys then move by one") {
-    for (int i = 0; i < 60 && ui.selected_target.kind != TargetKind::kEntry; ++i) {
+    for (int i = 0; i < 60 && ui.picture.selected_target.kind != TargetKind::kEntry; ++i) {
         Press(ImGuiKey_Tab);
         Press(ImGuiKey_RightArrow);
     }
-    CHECK(ui.selected_target == Target{TargetKind::kEntry, 0, 200});
+    CHECK(ui.picture.selected_target == Target{TargetKind::kEntry, 0, 200});
     for (const Index index : {199U, 198U}) {
         Press(ImGuiKey_LeftArrow);
         CHECK(selected_index() == index);
@@ -346,7 +347,7 @@ TEST_CASE("bands: on a phone, selecting an entry leaves the logs on screen") {
     screen.ui.dock_view = ViewById("logs");
     screen.Frame();
     screen.Click(screen.Layout().tabbed_panel.min + Vec2{120, 70});
-    CHECK(screen.ui.selected_target.kind == TargetKind::kEntry);
+    CHECK(screen.ui.picture.selected_target.kind == TargetKind::kEntry);
     CHECK(Shows(screen.ui, ViewById("logs")));
 }
 

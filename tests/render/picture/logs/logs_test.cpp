@@ -275,10 +275,10 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
     // Below the panel's head and the indices.
     const Vec2 row = screen.Layout().main_view.min + Vec2{0, 38 + 22 + 20};
     screen.Click(row + Vec2{130, 0});
-    CHECK(screen.ui.selected_target ==
+    CHECK(screen.ui.picture.selected_target ==
           raft::course::Target{raft::course::TargetKind::kEntry, 0, 1});
     screen.Click(row + Vec2{30, 0});
-    CHECK(screen.ui.selected_target ==
+    CHECK(screen.ui.picture.selected_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 0, 0});
 }
 
@@ -292,7 +292,7 @@ TEST_CASE("logs: matchIndex and nextIndex appear on request") {
 
 TEST_CASE("logs: at no height does the next row cover a matchIndex marker") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = screen.ui.logs_show_progress = true;
+    screen.ui.reduced_motion = screen.ui.picture.logs_show_progress = true;
     screen.Play("timeout S1\nrun until leader S1\nput x 1\nrun 200ms\n");
     for (int height = 130; height < 400; height += 10) {
         CAPTURE(height);

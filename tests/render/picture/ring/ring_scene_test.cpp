@@ -179,7 +179,7 @@ void CheckLogs(View view, Canvas& metrics, const Rect& area,
                       .settings = &settings};
     if (earlier_cluster != nullptr) {
         view.report = view.figure_panel = &panel;
-        view.style = PictureStyleOf(view);
+        view.UpdatePicture();
     }
     LogMotion still;
     const LogScene scene = LogSceneOf(view, metrics, area, still).value();

@@ -47,7 +47,7 @@ constexpr Rect kPaper{{0, 0}, {700, 520}};
 void Record(HeadlessScreen& screen, RecordingCanvas& paper, RingLayout& ring) {
     screen.ui.reduced_motion = true;
     screen.DrawOn(paper, [&](const View& view) { DrawRing(view, kPaper); });
-    ring = LastRingLayout(screen.ui);
+    ring = LastRingLayout(screen.ui.script_view_state);
 }
 
 // Returns the marks of the tally beside server `slot`, from left to right and top to bottom: y for
@@ -184,15 +184,15 @@ TEST_CASE("ring: a click selects a server, a message or a link, and on nothing d
          {raft::course::TargetKind::kLink, 2, 3}}};
     for (const auto& [at, target] : rows) {
         screen.Click(at);
-        CHECK(screen.ui.selected_target == target);
+        CHECK(screen.ui.picture.selected_target == target);
         screen.Click(at, 1);
-        CHECK(screen.ui.menu_target == target);
-        screen.ui.menu_target = {};
+        CHECK(screen.ui.picture.menu_target == target);
+        screen.ui.picture.menu_target = {};
     }
     screen.Click(nothing);
-    CHECK(screen.ui.selected_target == raft::course::Target{});
+    CHECK(screen.ui.picture.selected_target == raft::course::Target{});
     screen.Click(nothing, 1);
-    CHECK(screen.ui.menu_target.kind == raft::course::TargetKind::kRing);
+    CHECK(screen.ui.picture.menu_target.kind == raft::course::TargetKind::kRing);
 }
 
 TEST_CASE("ring: a line dragged across links cuts them, but not those already cut") {
@@ -205,7 +205,7 @@ TEST_CASE("ring: a line dragged across links cuts them, but not those already cu
         screen.Drag({x, ring.node_centers[0].y},
                     {x, Lerp(ring.node_centers[4], ring.node_centers[3], 0.35F).y}));
     CHECK(commands == std::vector<std::string>{"cut S2 S5", "cut S3 S5"});
-    CHECK_FALSE(screen.ui.cut_drag.has_value());
+    CHECK_FALSE(screen.ui.picture.cut_drag.has_value());
 }
 
 TEST_CASE("ring: dragging a server changes the layout, not the cluster, and can be reset") {
@@ -335,7 +335,7 @@ TEST_CASE("ring: servers glide apart for a new one without touching, and then th
         int frames = 0;
         do {
             screen.Frame();
-            const RingLayout& ring = LastRingLayout(screen.ui);
+            const RingLayout& ring = LastRingLayout(screen.ui.script_view_state);
             for (Slot a = 0; a < ring.node_centers.size(); ++a) {
                 for (Slot b = 0; b < a; ++b)
                     CHECK(Distance(ring.node_centers[a], ring.node_centers[b]) >
@@ -564,7 +564,7 @@ TEST_CASE("ring: labels that change in every frame do not stall the servers") {
         screen.Play(frame % 2 == 0 ? "clock S2 1.5\n" : "clock S2 1\n");
         screen.Frame();
     }
-    const std::vector<Vec2> centers = LastRingLayout(screen.ui).node_centers;
+    const std::vector<Vec2> centers = LastRingLayout(screen.ui.script_view_state).node_centers;
     CHECK(centers == screen.Ring().node_centers);
 }
 
@@ -761,9 +761,9 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
         screen.Draw([&](const View& view) {
             View plain = view;
             plain.shows_controls = false;
-            plain.style = PictureStyleOf(plain);
+            plain.UpdatePicture();
             DrawRing(plain, area);
-            server = LastRingLayout(screen.ui).node_centers[0];
+            server = LastRingLayout(screen.ui.script_view_state).node_centers[0];
         });
         ImGui::End();
         ImGui::Render();
@@ -934,7 +934,7 @@ TEST_CASE("ring: on a phone it is round") {
             screen.DrawOn(paper, [&](const View& view) {
                 DrawRing(view, {{0, 0}, {390, height}});
             });
-            const RingLayout& ring = LastRingLayout(screen.ui);
+            const RingLayout& ring = LastRingLayout(screen.ui.script_view_state);
             const std::vector<Vec2>& centers = ring.node_centers;
             Vec2 middle{};
             for (const Vec2 p : centers)
