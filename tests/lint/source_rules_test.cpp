@@ -255,8 +255,8 @@ TEST_CASE("lint: a picture does not read the application's state") {
         CHECK_MESSAGE(ReadsApplicationState("render/picture/ring/ring.cpp", line), line);
         CHECK_FALSE(ReadsApplicationState("render/panels/bars.cpp", line));
     }
-    CHECK_FALSE(
-        ReadsApplicationState("render/picture/ring/ring.h", "void Draw(const PictureView& view);"));
+    CHECK_FALSE(ReadsApplicationState("render/picture/ring/ring.cpp",
+                                      "void Draw(const PictureView& view);"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {

@@ -66,6 +66,7 @@ constexpr Row kRows[] = {
     {"register C1", kNoTarget, kIfNeeded, false},
     {"retry C1", kNoTarget, kIfNeeded, false},
     {"load 20/s", kNoTarget, kIfNeeded, false},
+    {"random-faults", kNoTarget, kIfNeeded, false},
     {"timeout S2", kServer, kAlways, false},
     {"heartbeat S1", kServer, kIfNeeded, false},
     {"transfer S2", kServer, kIfNeeded, false},

@@ -237,7 +237,7 @@ bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area,
         View view = window;
         if (medium.figure_area) {
             view.style.shows_controls = false;
-            view.style.keeps_finished = view.style.lists_finished_requests = true;
+            view.style.is_still = view.style.lists_finished_requests = true;
             view.style.ring_font_min = view.style.ring_font_max = view.theme.font_size.tiny;
         }
         const RingScene scene = RingSceneOf(view, metrics, area);
