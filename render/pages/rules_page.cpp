@@ -439,6 +439,13 @@ void UseRulesInSandbox(const View& view) {
     view.PostIntent(OpenState{.script_text = script, .starts_playback = true});
 }
 
+// Whether the user is playing with a cluster that has changed rules.
+bool HasChangedOwnRun(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    return narration.state == Narration::State::kInactive &&
+           narration.kind != RunKind::kCounterexample && !view.cluster.options().node.bugs.empty();
+}
+
 void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) {
     const View& view = form.view;
     auto& state = view.ViewState<RulesPageState>();
@@ -470,6 +477,7 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
             view.ui.changed_rules = {};
             state.combines = false;
             state.replaced_rules = {};
+            if (HasChangedOwnRun(view)) UseRulesInSandbox(view);
         }
     }
     if (form.Button(_("Print"))) PrintRules(view);

@@ -76,7 +76,8 @@ struct StatusPill {
     Tone tone = Tone::kBad;
     std::optional<raft::Property> property{};       // A click opens the evidence for this property,
     std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal,
-    bool opens_options = false;                     // or the options.
+    bool opens_options = false;                     // or the options,
+    bool opens_rules = false;                       // or the page of rules.
 };
 
 // A bug can make a server lead a term without an election, which the safety monitor does not
@@ -225,6 +226,7 @@ std::vector<StatusPill> StatusPills(const View& view) {
             bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
             {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}});
         pills.push_back({"###broken", text, view.Say(_("Bug injected")), text});
+        pills.back().opens_rules = true;
     }
     if (!view.app_state.save_error.empty()) {
         pills.push_back({"###unsaved", view.Say(_("Not saved")), "",
@@ -568,6 +570,8 @@ class TopBar {
                 OpenWhyNot(view_, *pill.overdue_goal);
             } else if (pill.opens_options) {
                 if (should_open) ui.Open(Dialog::kOptions);
+            } else if (pill.opens_rules) {
+                view_.PostIntent(ShowRules{view_.cluster.options().node.bugs});
             } else if (!pill.property) {
                 ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
             } else if (should_open) {
