@@ -40,8 +40,10 @@ void AddEvent(Form& form, const Event& event, const std::string& text, Paragraph
     style.is_small = true;
     form.Paragraph(TimeText(event.at) + "  " + text, style);
     if (form.Button(_("Go to event"),
-                    {.is_link = true, .tooltip = _("Go to the time of this event")}))
+                    {.is_link = true, .tooltip = _("Go to the time of this event")})) {
         view.PostIntent(GoToEvent{event.id});
+        view.ui.Close(Dialog::kEvidence);
+    }
     if (form.Button(_("Why?"), {.is_link = true})) {
         view.PostIntent(AskWhy{event.id});
         view.ui.Close(Dialog::kEvidence);
