@@ -111,6 +111,12 @@ void Document::Advance(Micros elapsed) {
         if (!PlayMoves(take(std::min(left, kTick)), work_limit)) break;
     }
     feed_.milestones().Update(history_, recent_events());
+    // At such a speed, a line that stays long enough to be read would contradict the picture.
+    constexpr double kReadableSpeedMax = 0.25;
+    if (playback_.speed().is_fixed && playback_.speed().factor > kReadableSpeedMax) {
+        milestone_line_ = {};
+        return;
+    }
     milestone_line_.Update(feed_.milestones().past(), feed_.hidden_commands(), elapsed);
 }
 
