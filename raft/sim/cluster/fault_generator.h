@@ -19,6 +19,7 @@ struct FaultGenerator {
         kCrashFollower,
         kIsolate,
         kLeaderInMinority,
+        kFollowersInMinority,
         kCrashMajority,
     };
     bool is_on = false;

@@ -62,7 +62,8 @@ FaultKind NextFaultKind(FaultGenerator& generator) {
     if (planned.empty()) {
         planned = {kCrashLeader, kCrashFollower, kIsolate, kLeaderInMinority};
         generator.rng.Shuffle(planned);
-        if (generator.rng.OneIn(2)) planned.insert(planned.begin(), kCrashMajority);
+        planned.insert(planned.begin(),
+                       generator.rng.OneIn(2) ? kCrashMajority : kFollowersInMinority);
     }
     const FaultKind kind = planned.back();
     planned.pop_back();
@@ -112,12 +113,16 @@ std::vector<NodeId> ChooseVictims(Simulation& sim, FaultKind kind, std::vector<N
 void InjectFault(Simulation& sim) {
     FaultGenerator& generator = sim.fault_generator;
     const FaultKind kind = NextFaultKind(generator);
-    const std::vector<NodeId> voters = VotersFromLeader(sim);
+    std::vector<NodeId> voters = VotersFromLeader(sim);
     // A new partition would replace the user's, so a server crashes instead.
     const bool can_cut = voters.size() > 1 && sim.network.cut_links().empty();
     if (kind == FaultKind::kIsolate && can_cut) {
         DoGenerated(sim, Isolate{generator.rng.Pick(voters)});
     } else if (kind == FaultKind::kLeaderInMinority && can_cut) {
+        DoGenerated(sim, MinorityPartition(sim, voters));
+    } else if (kind == FaultKind::kFollowersInMinority && can_cut) {
+        // With too small a quorum, they would elect a leader that lacks the latest entries.
+        std::ranges::rotate(voters, voters.begin() + 1);
         DoGenerated(sim, MinorityPartition(sim, voters));
     } else {
         for (const NodeId id : ChooseVictims(sim, kind, voters)) {
