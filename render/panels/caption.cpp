@@ -420,7 +420,7 @@ std::string CaptionText(const View& view) {
 std::string DetailText(const View& view) {
     if (!TellsEvents(view)) return {};
     if (view.cluster.runs_random_faults() && TellsViolation(view))
-        return view.translator.Say(raft::explain::DescribeLostWrites(view.cluster));
+        return view.translator.Say(raft::explain::DescribeMissingWrites(view.cluster));
     if (CaptionIsError(view)) return {};
     if (view.InPlay()) return view.translator.Say(view.app_state.latest_milestone->text());
     const raft::explain::StepCaption* const step = view.app_state.step;

@@ -714,7 +714,7 @@ void DrawLanes(const View& view, const Rect& area) {
     TimelineStrip(view, {rows[0], rows[1], rows[2]}, window).DrawWithPlayhead();
     DrawOverview(view, row(64, kTimelineLanesHeight), window);
 
-    const bool has_lost = view.cluster.simulation().durability_monitor.lost_count() > 0;
+    const bool has_lost = view.cluster.simulation().durability_monitor.missing_count() > 0;
     const TextStyle style{has_lost ? theme.alarm : theme.text, theme.font_size.small,
                           FontKind::kSemiBold};
     const std::string text = view.translator.Say(raft::explain::DescribeWriteCount(view.cluster));

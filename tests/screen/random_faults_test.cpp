@@ -115,7 +115,7 @@ TEST_CASE("random faults: the lanes show the recent past, and the overview reach
     CHECK(Window::Find("0 writes acknowledged"));
 }
 
-TEST_CASE("random faults: the first violation pauses Play, and the caption names the lost writes") {
+TEST_CASE("random faults: the first violation pauses Play, and the caption names missing writes") {
     Window window("break vote-without-log-check\nrandom-faults\nrun 1500ms\n");
     CHECK(Window::Find("No violation seen"));
     CHECK_FALSE(Window::Find("Safety holds"));
@@ -124,8 +124,8 @@ TEST_CASE("random faults: the first violation pauses Play, and the caption names
     CHECK_FALSE(window.workspace.run().playing());
     CHECK(window.cluster().violations().size() == 1);
     CHECK(Window::Find("Leader Completeness is violated"));
-    CHECK(Window::Find("The acknowledged writes x=11, x=12, x=13 and x=14 are lost."));
-    CHECK(Window::Find("12 writes acknowledged, 4 lost."));
+    CHECK(Window::Find("S2, lacks the acknowledged writes x=11, x=12, x=13 and x=14."));
+    CHECK(Window::Find("12 writes acknowledged, 4 missing from a leader."));
 
     window.driver.Press(ImGuiKey_LeftArrow);
     window.Wait(kSecond);
@@ -137,6 +137,31 @@ TEST_CASE("random faults: the first violation pauses Play, and the caption names
         window.workspace.Apply(views::Play{});
         window.Wait(30 * kSecond);
         CHECK(window.workspace.run().playing() == plays_on);
+    }
+    CHECK_FALSE(Window::Find("none lost"));
+}
+
+TEST_CASE("random faults: in real time, no second line lags behind the picture") {
+    Window window("random-faults\n");
+    window.workspace.Apply(views::SetSpeed{raft::explain::kRealTime});
+    window.workspace.Apply(views::Play{});
+    window.Wait(5 * kSecond);
+    CHECK(window.workspace.run().document().latest_milestone().text().empty());
+}
+
+TEST_CASE("random faults: a changed rule can be restored with the pointer alone") {
+    for (const bool is_presented : {false, true}) {
+        CAPTURE(is_presented);
+        Window window("break apply-when-appended\nrandom-faults\nrun 1s\n");
+        window.ui.in_present_mode = is_presented;
+        window.Wait(kSecond);
+        window.Click(Window::Find("Bug injected").value());
+        window.Wait(5 * kSecond);
+        window.Click(Window::Find("Restore Raft").value());
+        window.Wait(kSecond);
+        CHECK(window.cluster().options().node.bugs.empty());
+        CHECK(window.cluster().runs_random_faults());
+        CHECK(Window::Find("writes acknowledged"));
     }
 }
 

@@ -312,10 +312,11 @@ LocalizedText DescribeWaitForLeader(const Request& request) {
 
 LocalizedText DescribeWriteCount(const Cluster& cluster) {
     const sim::DurabilityMonitor& monitor = cluster.simulation().durability_monitor;
-    const LocalizedText lost = FormatText(monitor.may_have_lost_more() ? _("at least {n} lost")
-                                          : monitor.lost_count() > 0   ? _("{n} lost")
-                                                                       : _("none lost"),
-                                          {{"n", GroupDigits(monitor.lost_count())}});
+    const LocalizedText lost =
+        FormatText(monitor.may_miss_more()       ? _("at least {n} missing from a leader")
+                   : monitor.missing_count() > 0 ? _("{n} missing from a leader")
+                                                 : _("none lost"),
+                   {{"n", GroupDigits(monitor.missing_count())}});
     return FormatText(monitor.acknowledged_count() == 1
                           ? _("{n} write acknowledged, {lost}. Longest wait: {time}.")
                           : _("{n} writes acknowledged, {lost}. Longest wait: {time}."),
@@ -324,22 +325,26 @@ LocalizedText DescribeWriteCount(const Cluster& cluster) {
                        {"time", DurationText(monitor.LongestWait(cluster.now()))}});
 }
 
-LocalizedText DescribeLostWrites(const Cluster& cluster) {
+LocalizedText DescribeMissingWrites(const Cluster& cluster) {
     constexpr std::size_t kNamedMax = 4;
     const sim::DurabilityMonitor& monitor = cluster.simulation().durability_monitor;
     std::vector<LocalizedText> names;
     for (const sim::DurabilityMonitor::Write& write : monitor.recent_writes()) {
-        if (write.is_lost)
+        if (write.is_missing)
             names.emplace_back(PrintEntryContent(std::get<LogCommand>(*write.payload).operation));
     }
     if (names.empty()) return {};
+    const std::string leader = PrintServer(monitor.latest_leader());
     if (names.size() > kNamedMax) {
-        return FormatText(_("Acknowledged writes are lost, among them {first} and {last}."),
-                          {{"first", names.front()}, {"last", names.back()}});
+        return FormatText(_("The latest leader, {leader}, lacks acknowledged writes, such as "
+                            "{first} and {last}."),
+                          {{"leader", leader}, {"first", names.front()}, {"last", names.back()}});
     }
-    return FormatText(names.size() == 1 ? _("The acknowledged write {writes} is lost.")
-                                        : _("The acknowledged writes {writes} are lost."),
-                      {{"writes", JoinWithAnd(names)}});
+    return FormatText(
+        names.size() == 1
+            ? _("The latest leader, {leader}, lacks the acknowledged write {writes}.")
+            : _("The latest leader, {leader}, lacks the acknowledged writes {writes}."),
+        {{"leader", leader}, {"writes", JoinWithAnd(names)}});
 }
 
 }  // namespace raft::explain

@@ -32,7 +32,7 @@ struct StateWording {
 // Returns the findings of `DurabilityMonitor`: "60 writes acknowledged, none lost. Longest wait:
 // 520 ms."
 [[nodiscard]] LocalizedText DescribeWriteCount(const Cluster& cluster);
-// Names the recent acknowledged writes that are lost; empty if there is none.
-[[nodiscard]] LocalizedText DescribeLostWrites(const Cluster& cluster);
+// Names the recent acknowledged writes that the latest leader lacks; empty if there is none.
+[[nodiscard]] LocalizedText DescribeMissingWrites(const Cluster& cluster);
 
 }  // namespace raft::explain

@@ -526,8 +526,6 @@ class FactWording {
         } else if (reply.status == RequestStatus::kDone && reply.is_duplicate) {
             text.explanation = DescribeRetry(answer.operation);
         }
-        if (reply.status == RequestStatus::kRefused)
-            text.reason = _("The client did not try again after this answer.");
         if (reply.status != RequestStatus::kDone || reply.is_duplicate || !text.explanation.empty())
             return text;
         text.reason = reply.read_mode

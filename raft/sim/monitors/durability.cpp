@@ -10,11 +10,6 @@
 
 namespace raft::sim {
 
-static std::uint64_t CountLost(std::span<const DurabilityMonitor::Write> writes) {
-    return static_cast<std::uint64_t>(
-        std::ranges::count(writes, true, &DurabilityMonitor::Write::is_lost));
-}
-
 // REQUIRES: the entry of `write` would come after the snapshot of `log`.
 static bool HasWrite(const Log& log, const DurabilityMonitor::Write& write) {
     if (!log.Matches(write.entry_id)) return false;
@@ -25,11 +20,8 @@ static bool HasWrite(const Log& log, const DurabilityMonitor::Write& write) {
 }
 
 void DurabilityMonitor::OnAcknowledged(const Servers& servers, Write write, Micros now) {
-    if (recent_writes_.size() == kRecentWritesMax) {
-        const auto middle = recent_writes_.begin() + kRecentWritesMax / 2;
-        forgotten_lost_count_ += CountLost({recent_writes_.begin(), middle});
-        recent_writes_.erase(recent_writes_.begin(), middle);
-    }
+    if (recent_writes_.size() == kRecentWritesMax)
+        recent_writes_.erase(recent_writes_.begin(), recent_writes_.begin() + kRecentWritesMax / 2);
     acknowledged_count_ += 1;
     recent_writes_.push_back(std::move(write));
     Compare(servers, recent_writes_.size() - 1);
@@ -44,8 +36,8 @@ void DurabilityMonitor::OnElected(const Servers& servers, NodeId leader) {
     latest_term_ = term;
     last_inherited_index_ = servers[leader].node().log().last_index();
     Compare(servers, 0);
-    if (acknowledged_count_ > recent_writes_.size() && recent_writes_.front().is_lost)
-        may_have_lost_more_ = true;
+    if (acknowledged_count_ > recent_writes_.size() && recent_writes_.front().is_missing)
+        may_miss_more_ = true;
 }
 
 void DurabilityMonitor::Compare(const Servers& servers, std::size_t first) {
@@ -56,10 +48,11 @@ void DurabilityMonitor::Compare(const Servers& servers, std::size_t first) {
         const auto [term, index] = write.entry_id;
         // A snapshot does not tell which entries it has replaced, except for the leader's own.
         if (index > leader.log().base().index) {
-            write.is_lost = !HasWrite(leader.log(), write);
+            write.is_missing = !HasWrite(leader.log(), write);
         } else if (index > last_inherited_index_) {
-            write.is_lost = term != latest_term_;
+            write.is_missing = term != latest_term_;
         }
+        if (write.is_missing && !std::exchange(write.was_ever_missing, true)) missing_count_ += 1;
     }
 }
 
@@ -70,10 +63,6 @@ void DurabilityMonitor::BeginWait(Micros now) {
 void DurabilityMonitor::EndWait(Micros now) {
     longest_wait_ = LongestWait(now);
     waiting_since_.reset();
-}
-
-std::uint64_t DurabilityMonitor::lost_count() const {
-    return forgotten_lost_count_ + CountLost(recent_writes_);
 }
 
 Micros DurabilityMonitor::LongestWait(Micros now) const {

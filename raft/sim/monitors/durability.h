@@ -1,4 +1,4 @@
-// Counts the writes that clients were told had succeeded, and finds those that were lost.
+// Counts the writes that clients were told had succeeded, and finds those that a leader lacks.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +14,9 @@ namespace raft::sim {
 
 class Servers;
 
-// An acknowledged write is *lost* while the latest elected leader does not have its entry. Leader
-// Completeness implies that this never happens. The monitor is a value of bounded size.
+// An acknowledged write is *missing* if the latest elected leader does not have its entry. Leader
+// Completeness implies that this never happens. The write need not be lost for good: a follower
+// that knows it to be committed keeps it. The monitor is a value of bounded size.
 class DurabilityMonitor {
   public:
     // Beyond this many writes, the older half is no longer compared with new leaders.
@@ -24,7 +25,8 @@ class DurabilityMonitor {
     struct Write {
         EntryId entry_id{};                        // The index is 0 if the reply names no entry.
         std::shared_ptr<const Payload> payload{};  // Holds a `LogCommand`.
-        bool is_lost = false;
+        bool is_missing = false;
+        bool was_ever_missing = false;
     };
 
     void OnAcknowledged(const Servers& servers, Write write, Micros now);
@@ -35,11 +37,11 @@ class DurabilityMonitor {
     void EndWait(Micros now);
 
     [[nodiscard]] std::uint64_t acknowledged_count() const { return acknowledged_count_; }
-    [[nodiscard]] std::uint64_t lost_count() const;
-    // Whether `lost_count` may be too low, because a loss has reached back to forgotten writes.
-    [[nodiscard]] bool may_have_lost_more() const {
-        return may_have_lost_more_ && lost_count() > 0;
-    }
+    // The writes that were ever missing.
+    [[nodiscard]] std::uint64_t missing_count() const { return missing_count_; }
+    // Whether `missing_count` may be too low, because a leader may lack forgotten writes too.
+    [[nodiscard]] bool may_miss_more() const { return may_miss_more_; }
+    [[nodiscard]] NodeId latest_leader() const { return latest_leader_; }
     // In the order of their acknowledgments.
     [[nodiscard]] const std::vector<Write>& recent_writes() const { return recent_writes_; }
     // Includes the wait that is in progress at `now`.
@@ -52,8 +54,8 @@ class DurabilityMonitor {
 
     std::vector<Write> recent_writes_{};
     std::uint64_t acknowledged_count_ = 0;
-    std::uint64_t forgotten_lost_count_ = 0;
-    bool may_have_lost_more_ = false;
+    std::uint64_t missing_count_ = 0;
+    bool may_miss_more_ = false;
     NodeId latest_leader_{};
     Term latest_term_ = 0;            // In which `latest_leader_` was elected,
     Index last_inherited_index_ = 0;  // and where its log ended then.

@@ -91,7 +91,7 @@ TEST_CASE("random faults: correct rules lose nothing, and the counts agree with 
             REQUIRE(MonitorOf(cluster).acknowledged_count() == record.acknowledged.size());
             REQUIRE(record.acknowledged.size() > 2 * seconds);
             REQUIRE(MonitorOf(cluster).LongestWait(cluster.now()) == record.longest_wait);
-            REQUIRE(MonitorOf(cluster).lost_count() == 0);
+            REQUIRE(MonitorOf(cluster).missing_count() == 0);
             REQUIRE(record.CountMissingFrom(cluster.simulation().safety_monitor.committed_log()) ==
                     0);
 
@@ -107,11 +107,11 @@ TEST_CASE("random faults: correct rules lose nothing, and the counts agree with 
     }
 }
 
-TEST_CASE("random faults: with a changed rule, the lost writes are those that the leader lacks") {
+TEST_CASE("random faults: with a changed rule, it counts the writes that the leader lacks") {
     for (const std::string bug :
          {"vote-without-log-check", "small-quorum", "apply-when-appended"}) {
         CAPTURE(bug);
-        std::uint64_t lost_count = 0;
+        std::uint64_t missing_count = 0;
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
             CAPTURE(seed);
             Cluster cluster({}, seed);
@@ -120,21 +120,30 @@ TEST_CASE("random faults: with a changed rule, the lost writes are those that th
             Do(cluster, {"run until violation within 60s"});
             record.Read(cluster);
             const Log& log = cluster.server(cluster.leader().value()).node().log();
-            CHECK(MonitorOf(cluster).lost_count() == record.CountMissingFrom(log));
-            CHECK_FALSE(MonitorOf(cluster).may_have_lost_more());
-            lost_count += MonitorOf(cluster).lost_count();
+            CHECK(MonitorOf(cluster).missing_count() == record.CountMissingFrom(log));
+            CHECK_FALSE(MonitorOf(cluster).may_miss_more());
+            missing_count += MonitorOf(cluster).missing_count();
         }
-        CHECK(lost_count >= 5);
+        CHECK(missing_count >= 5);
     }
 }
 
-TEST_CASE("random faults: a write is no longer lost once a leader has it again") {
+TEST_CASE("random faults: an election quorum that is too small causes a violation") {
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+        CAPTURE(seed);
+        Cluster cluster({}, seed);
+        DoAll(cluster, "break election-quorum-2; random-faults; run until violation within 60s");
+    }
+}
+
+TEST_CASE("random faults: a missing write stays counted, although a later leader has it") {
     Cluster cluster({3});
     DoAll(cluster, "break vote-without-log-check; timeout S1; run until leader; crash S3; put x 1");
     DoAll(cluster, "run 100ms; restart S3; timeout S3; run until S3 leader");
-    CHECK(MonitorOf(cluster).lost_count() == 1);
+    CHECK(MonitorOf(cluster).missing_count() == 1);
     DoAll(cluster, "crash S3; timeout S2; run until S2 leader");
-    CHECK(MonitorOf(cluster).lost_count() == 0);
+    CHECK_FALSE(MonitorOf(cluster).recent_writes().back().is_missing);
+    CHECK(MonitorOf(cluster).missing_count() == 1);
 }
 
 TEST_CASE("random faults: a loss beyond the remembered writes is only a lower bound") {
@@ -142,19 +151,17 @@ TEST_CASE("random faults: a loss beyond the remembered writes is only a lower bo
     DoAll(cluster, "break vote-without-log-check; timeout S1; run until leader; crash S3");
     DoAll(cluster, "load 100/s for 3s; run 4s; restart S3; timeout S3; run until S3 leader");
     CHECK(MonitorOf(cluster).acknowledged_count() == 300);
-    CHECK(MonitorOf(cluster).lost_count() >= DurabilityMonitor::kRecentWritesMax / 2);
-    CHECK(MonitorOf(cluster).may_have_lost_more());
-    DoAll(cluster, "crash S3; timeout S2; run until S2 leader");
-    CHECK_FALSE(MonitorOf(cluster).may_have_lost_more());
+    CHECK(MonitorOf(cluster).missing_count() >= DurabilityMonitor::kRecentWritesMax / 2);
+    CHECK(MonitorOf(cluster).may_miss_more());
 }
 
-TEST_CASE("random faults: a write is lost although the new leader has compacted its index") {
+TEST_CASE("random faults: a write is missing although the new leader has compacted its index") {
     Cluster cluster;
     DoAll(cluster, "break small-quorum; timeout S1; run until leader; run 50ms");
     DoAll(cluster, "partition {S1 S2} {S3 S4 S5}; timeout S3; run until S3 leader; put x 1 to S3");
     DoAll(cluster, "run 50ms; snapshot S3; put y 2 to S1; run 50ms");
     CHECK(MonitorOf(cluster).acknowledged_count() == 2);
-    CHECK(MonitorOf(cluster).lost_count() == 1);
+    CHECK(MonitorOf(cluster).missing_count() == 1);
 }
 
 TEST_CASE("random faults: every kind occurs, and a fault waits for an acknowledged write") {
@@ -241,7 +248,7 @@ TEST_CASE("random faults: any cluster survives them") {
         Cluster cluster;
         DoAll(cluster, std::string(setup) + "; random-faults; run 20s; put x 900; get x; run 20s");
         CHECK(MonitorOf(cluster).acknowledged_count() > 5);
-        CHECK(MonitorOf(cluster).lost_count() == 0);
+        CHECK(MonitorOf(cluster).missing_count() == 0);
         CHECK(cluster.violations().empty());
     }
 }
