@@ -241,23 +241,23 @@ OfferedMoment WordedMoment(const View& view, raft::sim::EventId event, Micros at
 // Adds the latest replies that refuse a vote or reject entries, up to event `last`.
 void ListRejections(const View& view, raft::sim::EventId last,
                     std::vector<OfferedMoment>& moments) {
-    using raft::sim::EventSummary;
+    using raft::sim::EventDigest;
     constexpr raft::sim::EventId kScannedMax = 100'000;
     constexpr std::size_t kRejectionsMax = 100;
     std::vector<OfferedMoment> rejections;
-    const auto add = [&](raft::sim::EventId id, Micros at, const EventSummary& summary) {
+    const auto add = [&](raft::sim::EventId id, Micros at, const EventDigest& digest) {
         const auto is_rejection = [&](raft::MessageType type) {
-            return summary.kind == raft::sim::SummaryKind::kSent &&
-                   summary.detail ==
-                       (static_cast<unsigned>(type) | EventSummary::kHeartbeatOrRejection);
+            return digest.kind == raft::sim::DigestKind::kSent &&
+                   digest.detail ==
+                       (static_cast<unsigned>(type) | EventDigest::kHeartbeatOrRejection);
         };
         const bool is_vote = is_rejection(raft::MessageType::kRequestVoteReply);
         if (!is_vote && !is_rejection(raft::MessageType::kAppendEntriesReply)) return;
         const auto say = [&](const MsgId& text) {
             return raft::FormatText(
-                text, {{"server", raft::PrintServer(raft::NodeId{summary.server_number})},
+                text, {{"server", raft::PrintServer(raft::NodeId{digest.server_number})},
                        {"request", is_vote ? "RequestVote" : "AppendEntries"},
-                       {"sender", raft::PrintServer(raft::NodeId{summary.peer_number})}});
+                       {"sender", raft::PrintServer(raft::NodeId{digest.peer_number})}});
         };
         rejections.push_back(WordedMoment(view, id, at,
                                           {say(_("{server} rejects {request}")),
@@ -265,7 +265,7 @@ void ListRejections(const View& view, raft::sim::EventId last,
     };
     raft::sim::History& history = view.app_state.history;
     last = std::min(last, history.branches()[history.branch()].end_event);
-    raft::sim::SummaryReader(history).Each(last - std::min(last, kScannedMax) + 1, last, add);
+    raft::sim::DigestReader(history).Each(last - std::min(last, kScannedMax) + 1, last, add);
     const auto latest = std::span(rejections).last(std::min(rejections.size(), kRejectionsMax));
     moments.insert(moments.end(), latest.begin(), latest.end());
 }

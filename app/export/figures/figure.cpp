@@ -141,8 +141,8 @@ Result<Runs> RunsAt(const session::LoadedScript& script,
                     const std::vector<session::TimeSpec>& times) {
     const raft::sim::HistoryLimits limits = LimitsForOneOf(std::max<std::size_t>(times.size(), 1));
     // Copies of one run share its logs and its checkpoints, and have only their own event index.
-    const raft::sim::HistoryLimits limits_of_copy{.max_summaries = limits.max_summaries,
-                                                  .max_reloaded_pages = limits.max_reloaded_pages};
+    const raft::sim::HistoryLimits limits_of_copy{
+        .max_digests = limits.max_digests, .max_reloaded_blocks = limits.max_reloaded_blocks};
     // A run cannot seek back to a cluster that its script has replaced.
     const bool has_one_cluster =
         std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
@@ -1103,8 +1103,8 @@ raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count) {
     raft::sim::HistoryLimits limits;
     limits.max_bytes /= run_count;
     limits.max_checkpoint_bytes /= run_count;
-    limits.max_summaries /= run_count;
-    limits.max_reloaded_pages = limits.max_reloaded_pages / run_count + 1;
+    limits.max_digests /= run_count;
+    limits.max_reloaded_blocks = limits.max_reloaded_blocks / run_count + 1;
     return limits;
 }
 

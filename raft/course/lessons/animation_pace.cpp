@@ -58,16 +58,16 @@ bool PaceRecorder::Moves(sim::ScreenPart part) const {
 }
 
 bool PaceRecorder::ChangesLogs(const sim::Event& event) const {
-    using enum sim::SummaryKind;
-    const sim::EventSummary summary = SummarizeEvent(event, event.at, 0);
+    using enum sim::DigestKind;
+    const sim::EventDigest digest = DigestOf(event, event.at, 0);
     // The reply that moves nextIndex.
-    if (summary.kind == kDelivered) {
+    if (digest.kind == kDelivered) {
         return Moves(sim::ScreenPart::kProgress) &&
-               summary.detail == (static_cast<unsigned>(MessageType::kAppendEntriesReply) |
-                                  sim::EventSummary::kHeartbeatOrRejection);
+               digest.detail == (static_cast<unsigned>(MessageType::kAppendEntriesReply) |
+                                 sim::EventDigest::kHeartbeatOrRejection);
     }
-    if (summary.kind == kCommit) return Moves(sim::ScreenPart::kCommit);
-    return std::ranges::count(std::array{kLog, kRole, kTerm, kCrash, kRestart}, summary.kind) > 0;
+    if (digest.kind == kCommit) return Moves(sim::ScreenPart::kCommit);
+    return std::ranges::count(std::array{kLog, kRole, kTerm, kCrash, kRestart}, digest.kind) > 0;
 }
 
 void PaceRecorder::CutTo(Micros at) {

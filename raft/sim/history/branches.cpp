@@ -261,15 +261,15 @@ Status History::DoOne(const Redo& /*command*/) {
 
 namespace {
 
-bool ChangesBands(SummaryKind kind) {
+bool ChangesBands(DigestKind kind) {
     switch (kind) {
-        case SummaryKind::kRole:
-        case SummaryKind::kTerm:
-        case SummaryKind::kCrash:
-        case SummaryKind::kRestart:
-        case SummaryKind::kPause:
-        case SummaryKind::kResume:
-        case SummaryKind::kLog:  // A configuration entry can promote a learner.
+        case DigestKind::kRole:
+        case DigestKind::kTerm:
+        case DigestKind::kCrash:
+        case DigestKind::kRestart:
+        case DigestKind::kPause:
+        case DigestKind::kResume:
+        case DigestKind::kLog:  // A configuration entry can promote a learner.
             return true;
         default:
             return false;
@@ -343,7 +343,7 @@ void History::Restart(EventId last_event_before_restart) {
     current_.branch = 0;
     root_branch.fork_position =
         position();  // Not time 0 if the history starts from a copy of a cluster.
-    reloaded_summary_pages_.clear();
+    reloaded_digest_blocks_.clear();
     temporary_checkpoint_.reset();
     undone_from_.reset();
     event_bytes_ = action_bytes_ = counted_events_ = 0;
@@ -367,9 +367,9 @@ void History::IndexNewEvents() {
     for (std::size_t i = events.size() - new_event_count; i < events.size(); ++i) {
         event_index.Add(events[i]);
         work += WorkOf(events[i], current_.cluster);
-        const SummaryKind kind = event_index.pages().back().summaries.back().kind;
+        const DigestKind kind = event_index.blocks().back().digests.back().kind;
         changes_bands = changes_bands || ChangesBands(kind);
-        changes_links = changes_links || kind == SummaryKind::kCut || kind == SummaryKind::kHeal;
+        changes_links = changes_links || kind == DigestKind::kCut || kind == DigestKind::kHeal;
     }
     if (changes_links) MarkPartition(event_index, current_.cluster);
     if (changes_bands)
@@ -391,7 +391,7 @@ void History::IndexNewEvents() {
     if (checkpoint_due && current_.cluster.position().is_quiescent) {
         MarkEnd();
         AddCheckpoint();
-        TrimSummaries();
+        TrimDigests();
     }
 }
 
@@ -514,9 +514,9 @@ bool History::IsFutureUndone() const {
 void History::TruncateBranch(const Replay& end, EventId last_event) {
     Branch& branch = branches_[end.branch];
     EventIndex& event_index = branch.event_index;
-    // Truncating within a page requires its summaries.
+    // Truncating within a block requires its digests.
     if (last_event >= event_index.first_event())
-        LoadSummaries(end.branch, event_index.PageOf(last_event));
+        LoadDigests(end.branch, event_index.BlockOf(last_event));
     temporary_checkpoint_.reset();
     branch.end_position = end.position();
     branch.end_event = last_event;
@@ -760,50 +760,51 @@ std::size_t History::checkpoint_count() const {
     return count;
 }
 
-// ---- Event summaries ----
+// ---- Event digests ----
 
-std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
-    const auto& pages = branches_[branch].event_index.pages();
-    const std::size_t protected_pages =
-        branch == current_.branch ? limits_.protected_summary_pages : 0;
-    for (std::size_t page_index = 0; page_index + protected_pages < pages.size(); ++page_index) {
-        if (pages[page_index].summaries.empty()) continue;
+std::optional<std::size_t> History::BlockToEvict(BranchId branch) const {
+    const auto& blocks = branches_[branch].event_index.blocks();
+    const std::size_t protected_blocks =
+        branch == current_.branch ? limits_.protected_digest_blocks : 0;
+    for (std::size_t block_index = 0; block_index + protected_blocks < blocks.size();
+         ++block_index) {
+        if (blocks[block_index].digests.empty()) continue;
         const auto recently_loaded =
-            std::find(reloaded_summary_pages_.begin(), reloaded_summary_pages_.end(),
-                      std::pair(branch, page_index));
-        if (recently_loaded == reloaded_summary_pages_.end()) return page_index;
+            std::find(reloaded_digest_blocks_.begin(), reloaded_digest_blocks_.end(),
+                      std::pair(branch, block_index));
+        if (recently_loaded == reloaded_digest_blocks_.end()) return block_index;
     }
     return std::nullopt;
 }
 
-void History::TrimSummaries() {
-    // The most recently loaded pages are protected from eviction.
-    while (reloaded_summary_pages_.size() > limits_.max_reloaded_pages)
-        reloaded_summary_pages_.pop_front();
-    while (summary_count() > limits_.max_summaries) {
-        std::optional<std::pair<BranchId, std::size_t>> page_to_evict;
+void History::TrimDigests() {
+    // The most recently loaded blocks are protected from eviction.
+    while (reloaded_digest_blocks_.size() > limits_.max_reloaded_blocks)
+        reloaded_digest_blocks_.pop_front();
+    while (digest_count() > limits_.max_digests) {
+        std::optional<std::pair<BranchId, std::size_t>> block_to_evict;
         for (BranchId id = 0; id < branches_.size(); ++id) {
             const bool has_more =
-                !page_to_evict || branches_[id].event_index.summary_count() >
-                                      branches_[page_to_evict->first].event_index.summary_count();
+                !block_to_evict || branches_[id].event_index.digest_count() >
+                                       branches_[block_to_evict->first].event_index.digest_count();
             if (!has_more) continue;
-            if (const auto page = PageToEvict(id)) page_to_evict = {id, *page};
+            if (const auto block = BlockToEvict(id)) block_to_evict = {id, *block};
         }
-        if (!page_to_evict) return;
-        branches_[page_to_evict->first].event_index.DropSummaries(page_to_evict->second);
+        if (!block_to_evict) return;
+        branches_[block_to_evict->first].event_index.DropDigests(block_to_evict->second);
     }
 }
 
-std::size_t History::summary_count() const {
+std::size_t History::digest_count() const {
     std::size_t count = 0;
-    for (const Branch& branch : branches_) count += branch.event_index.summary_count();
+    for (const Branch& branch : branches_) count += branch.event_index.digest_count();
     return count;
 }
 
 // ---- Memory accounting ----
 
 void History::RecountRetainedBytes() {
-    retained_bytes_ = summary_count() * sizeof(EventSummary);
+    retained_bytes_ = digest_count() * sizeof(EventDigest);
     for (const Branch& branch : branches_) {
         retained_bytes_ +=
             branch.event_index.fixed_bytes() + branch.actions.size() * sizeof(HistoryAction);

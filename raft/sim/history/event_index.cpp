@@ -13,7 +13,7 @@ namespace raft::sim {
 
 namespace {
 
-constexpr Micros kPageLengthMax = std::numeric_limits<std::uint32_t>::max();
+constexpr Micros kBlockLengthMax = std::numeric_limits<std::uint32_t>::max();
 
 std::uint8_t NodeByte(NodeId id) {
     return Number(id) <= kServersMax ? static_cast<std::uint8_t>(Number(id)) : 0;
@@ -38,108 +38,103 @@ bool IsEmpty(const Message& message) {
     return false;
 }
 
-SummaryKind SummaryKindOf(LifecycleChange change) {
+DigestKind DigestKindOf(LifecycleChange change) {
     switch (change) {
         case LifecycleChange::kCrashed:
-            return SummaryKind::kCrash;
+            return DigestKind::kCrash;
         case LifecycleChange::kRestarted:
-            return SummaryKind::kRestart;
+            return DigestKind::kRestart;
         case LifecycleChange::kPaused:
-            return SummaryKind::kPause;
+            return DigestKind::kPause;
         case LifecycleChange::kResumed:
-            return SummaryKind::kResume;
+            return DigestKind::kResume;
         case LifecycleChange::kWiped:
-            return SummaryKind::kCrash;
+            return DigestKind::kCrash;
     }
     RAFT_CHECK(false);
 }
 
-SummaryKind SummaryKindOf(const ObservedEvent& event) {
-    if (!event.state) return event.has_commit ? SummaryKind::kCommit : SummaryKind::kTimer;
+DigestKind DigestKindOf(const ObservedEvent& event) {
+    if (!event.state) return event.has_commit ? DigestKind::kCommit : DigestKind::kTimer;
     switch (*event.state) {
         case ObservedServerState::kFollower:
         case ObservedServerState::kPreCandidate:
         case ObservedServerState::kCandidate:
         case ObservedServerState::kLeader:
-            return event.was_down ? SummaryKind::kRestart : SummaryKind::kRole;
+            return event.was_down ? DigestKind::kRestart : DigestKind::kRole;
         case ObservedServerState::kDown:
-            return SummaryKind::kCrash;
+            return DigestKind::kCrash;
         case ObservedServerState::kCut:
-            return SummaryKind::kCut;
+            return DigestKind::kCut;
         case ObservedServerState::kHealed:
-            return SummaryKind::kHeal;
+            return DigestKind::kHeal;
     }
     RAFT_CHECK(false);
 }
 
-struct Summarizer {
-    EventSummary& summary;
+struct DigestWriter {
+    EventDigest& digest;
 
     void operator()(const raft::NodeEvent& node_event) const { std::visit(*this, node_event); }
     void operator()(const RoleChanged& event) const {
-        summary.kind = SummaryKind::kRole;
-        summary.detail = static_cast<std::uint8_t>(event.to);
+        digest.kind = DigestKind::kRole;
+        digest.detail = static_cast<std::uint8_t>(event.to);
     }
-    void operator()(const TermChanged& /*event*/) const { summary.kind = SummaryKind::kTerm; }
+    void operator()(const TermChanged& /*event*/) const { digest.kind = DigestKind::kTerm; }
     void operator()(const VoteJudged& event) const {
-        summary.kind = SummaryKind::kVote;
-        summary.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
-        summary.peer_number = NodeByte(event.candidacy.candidate_id);
+        digest.kind = DigestKind::kVote;
+        digest.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
+        digest.peer_number = NodeByte(event.candidacy.candidate_id);
     }
-    void operator()(const LogChanged& /*event*/) const { summary.kind = SummaryKind::kLog; }
+    void operator()(const LogChanged& /*event*/) const { digest.kind = DigestKind::kLog; }
     void operator()(const CommitAdvanced& event) const {
-        summary.kind = SummaryKind::kCommit;
-        summary.detail = event.is_by_leader() ? 1 : 0;
+        digest.kind = DigestKind::kCommit;
+        digest.detail = event.is_by_leader() ? 1 : 0;
     }
     void operator()(const MessageEvent& event) const {
         using Fate = MessageFate;
         const bool is_send = event.fate == Fate::kSent || event.fate == Fate::kInjected ||
                              event.fate == Fate::kDuplicated;
         const bool lost = event.fate == Fate::kLost || event.fate == Fate::kDropped;
-        if (is_send) summary.kind = SummaryKind::kSent;
-        if (lost) summary.kind = SummaryKind::kLost;
+        if (is_send) digest.kind = DigestKind::kSent;
+        if (lost) digest.kind = DigestKind::kLost;
         const bool delivered = event.fate == Fate::kDelivered;
-        if (delivered) summary.kind = SummaryKind::kDelivered;
-        summary.detail = static_cast<std::uint8_t>(TypeOf(event.message));
-        if (IsEmpty(event.message)) summary.detail |= EventSummary::kHeartbeatOrRejection;
-        summary.server_number = NodeByte(delivered ? event.message.to : event.message.from);
-        summary.peer_number = NodeByte(delivered ? event.message.from : event.message.to);
+        if (delivered) digest.kind = DigestKind::kDelivered;
+        digest.detail = static_cast<std::uint8_t>(TypeOf(event.message));
+        if (IsEmpty(event.message)) digest.detail |= EventDigest::kHeartbeatOrRejection;
+        digest.server_number = NodeByte(delivered ? event.message.to : event.message.from);
+        digest.peer_number = NodeByte(delivered ? event.message.from : event.message.to);
     }
-    void operator()(const AppliedEvent& /*event*/) const { summary.kind = SummaryKind::kApplied; }
-    void operator()(const LifecycleEvent& event) const {
-        summary.kind = SummaryKindOf(event.change);
-    }
+    void operator()(const AppliedEvent& /*event*/) const { digest.kind = DigestKind::kApplied; }
+    void operator()(const LifecycleEvent& event) const { digest.kind = DigestKindOf(event.change); }
     void operator()(const RequestEvent& event) const {
-        summary.kind = SummaryKind::kRequest;
-        summary.detail = static_cast<std::uint8_t>(event.step);
+        digest.kind = DigestKind::kRequest;
+        digest.detail = static_cast<std::uint8_t>(event.step);
     }
     void operator()(const LinkEvent& event) const {
         if (event.client != ClientId{}) return;  // It does not cut a server off.
-        summary.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
-        summary.server_number = NodeByte(event.from);
-        summary.peer_number = NodeByte(event.to);
+        digest.kind = event.change == LinkChange::kCut ? DigestKind::kCut : DigestKind::kHeal;
+        digest.server_number = NodeByte(event.from);
+        digest.peer_number = NodeByte(event.to);
     }
-    void operator()(const CommandEvent& /*event*/) const { summary.kind = SummaryKind::kCommand; }
-    void operator()(const TimerFired& /*event*/) const { summary.kind = SummaryKind::kTimer; }
-    void operator()(const SayEvent& /*event*/) const { summary.kind = SummaryKind::kSay; }
-    void operator()(const ViolationEvent& /*event*/) const {
-        summary.kind = SummaryKind::kViolation;
-    }
-    void operator()(const StallEvent& /*event*/) const { summary.kind = SummaryKind::kStall; }
-    void operator()(const EditEvent& /*event*/) const { summary.kind = SummaryKind::kEdit; }
+    void operator()(const CommandEvent& /*event*/) const { digest.kind = DigestKind::kCommand; }
+    void operator()(const TimerFired& /*event*/) const { digest.kind = DigestKind::kTimer; }
+    void operator()(const SayEvent& /*event*/) const { digest.kind = DigestKind::kSay; }
+    void operator()(const ViolationEvent& /*event*/) const { digest.kind = DigestKind::kViolation; }
+    void operator()(const StallEvent& /*event*/) const { digest.kind = DigestKind::kStall; }
+    void operator()(const EditEvent& /*event*/) const { digest.kind = DigestKind::kEdit; }
     void operator()(const ObservedEvent& event) const {
-        summary.kind = SummaryKindOf(event);
-        if (summary.kind == SummaryKind::kRole)
-            summary.detail = static_cast<std::uint8_t>(*event.state);
+        digest.kind = DigestKindOf(event);
+        if (digest.kind == DigestKind::kRole)
+            digest.detail = static_cast<std::uint8_t>(*event.state);
         // A trace has no event for a change of term, so a new leader is marked as one.
-        if (event.state == ObservedServerState::kLeader)
-            summary.peer_number = summary.server_number;
+        if (event.state == ObservedServerState::kLeader) digest.peer_number = digest.server_number;
     }
     template <class Other>
     void operator()(const Other& /*event*/) const {}
 };
 
-// Returns the event that `EventSummary::send_distance` refers to, or 0. Updates `send_events`.
+// Returns the event that `EventDigest::send_distance` refers to, or 0. Updates `send_events`.
 EventId OriginOf(const Event& event, SendEventMap& send_events) {
     const auto* message = std::get_if<MessageEvent>(&event.body);
     if (message == nullptr) return 0;
@@ -170,9 +165,9 @@ bool AcknowledgesWrite(const Event& event) {
            !request->operand.empty();
 }
 
-void Count(EventIndex::Page& page, SummaryKind kind) {
-    page.event_count += 1;
-    page.kinds[static_cast<std::size_t>(kind)] = true;
+void Count(EventIndex::Block& block, DigestKind kind) {
+    block.event_count += 1;
+    block.kinds[static_cast<std::size_t>(kind)] = true;
 }
 
 }  // namespace
@@ -184,14 +179,14 @@ SendEventMap SendEventsOf(const Network& network) {
     return send_events;
 }
 
-EventSummary SummarizeEvent(const Event& event, Micros page_start_time, EventId send_event) {
-    EventSummary summary;
-    summary.time_offset = static_cast<std::uint32_t>(event.at - page_start_time);
-    summary.cause_distance = DistanceBack(event.id, event.cause);
-    summary.send_distance = DistanceBack(event.id, send_event);
-    summary.server_number = NodeByte(event.server);
-    std::visit(Summarizer{summary}, event.body);
-    return summary;
+EventDigest DigestOf(const Event& event, Micros block_start_time, EventId send_event) {
+    EventDigest digest;
+    digest.time_offset = static_cast<std::uint32_t>(event.at - block_start_time);
+    digest.cause_distance = DistanceBack(event.id, event.cause);
+    digest.send_distance = DistanceBack(event.id, send_event);
+    digest.server_number = NodeByte(event.server);
+    std::visit(DigestWriter{digest}, event.body);
+    return digest;
 }
 
 static StateBand BandOf(const Server& server, EventId last_event, Micros now) {
@@ -227,18 +222,18 @@ void EventIndex::Begin(const std::vector<Server>& servers, EventId last_event, M
 
 void EventIndex::Add(const Event& event) {
     RAFT_CHECK(event.id == last_event_ + 1);
-    const bool needs_new_page = pages_.empty() || pages_.back().event_count >= kEventsPerPage ||
-                                pages_.back().summaries.empty() ||
-                                event.at - pages_.back().start_time > kPageLengthMax;
-    if (needs_new_page)
-        pages_.push_back({.first_event = event.id, .start_time = event.at, .end_time = event.at});
-    Page& page = pages_.back();
-    page.summaries.push_back(
-        SummarizeEvent(event, page.start_time, OriginOf(event, send_events_by_message_)));
-    page.end_time = event.at;
-    Count(page, page.summaries.back().kind);
+    const bool needs_new_block = blocks_.empty() || blocks_.back().event_count >= kEventsPerBlock ||
+                                 blocks_.back().digests.empty() ||
+                                 event.at - blocks_.back().start_time > kBlockLengthMax;
+    if (needs_new_block)
+        blocks_.push_back({.first_event = event.id, .start_time = event.at, .end_time = event.at});
+    Block& block = blocks_.back();
+    block.digests.push_back(
+        DigestOf(event, block.start_time, OriginOf(event, send_events_by_message_)));
+    block.end_time = event.at;
+    Count(block, block.digests.back().kind);
     last_event_ = event.id;
-    summary_count_ += 1;
+    digest_count_ += 1;
     if (AcknowledgesWrite(event) &&
         (acknowledgments_.empty() || event.at >= acknowledgments_.back().at + kMillisecond))
         acknowledgments_.push_back({event.at, event.id});
@@ -264,22 +259,22 @@ void EventIndex::MarkPartition(bool is_partitioned, Micros now) {
 
 void EventIndex::Truncate(EventId last_event, SendEventMap in_flight) {
     send_events_by_message_ = std::move(in_flight);
-    while (!pages_.empty() && pages_.back().first_event > last_event) {
-        summary_count_ -= pages_.back().summaries.size();
-        pages_.pop_back();
+    while (!blocks_.empty() && blocks_.back().first_event > last_event) {
+        digest_count_ -= blocks_.back().digests.size();
+        blocks_.pop_back();
     }
-    if (!pages_.empty() && last_event_ > last_event) {
-        Page& page = pages_.back();
-        RAFT_CHECK(page.summaries.size() == page.event_count);
-        const std::size_t kept_count = last_event - page.first_event + 1;
-        summary_count_ -= page.summaries.size() - std::min(kept_count, page.summaries.size());
-        if (page.summaries.size() > kept_count) page.summaries.resize(kept_count);
-        Page recounted{.first_event = page.first_event, .start_time = page.start_time};
-        for (const EventSummary& summary : page.summaries) Count(recounted, summary.kind);
+    if (!blocks_.empty() && last_event_ > last_event) {
+        Block& block = blocks_.back();
+        RAFT_CHECK(block.digests.size() == block.event_count);
+        const std::size_t kept_count = last_event - block.first_event + 1;
+        digest_count_ -= block.digests.size() - std::min(kept_count, block.digests.size());
+        if (block.digests.size() > kept_count) block.digests.resize(kept_count);
+        Block recounted{.first_event = block.first_event, .start_time = block.start_time};
+        for (const EventDigest& digest : block.digests) Count(recounted, digest.kind);
         recounted.end_time =
-            page.start_time + (page.summaries.empty() ? 0 : page.summaries.back().time_offset);
-        recounted.summaries = std::move(page.summaries);
-        page = std::move(recounted);
+            block.start_time + (block.digests.empty() ? 0 : block.digests.back().time_offset);
+        recounted.digests = std::move(block.digests);
+        block = std::move(recounted);
     }
     last_event_ = std::min(last_event_, last_event);
     for (std::vector<StateBand>& bands : bands_) {
@@ -294,68 +289,68 @@ void EventIndex::Truncate(EventId last_event, SendEventMap in_flight) {
     while (!bands_.empty() && bands_.back().empty()) bands_.pop_back();
 }
 
-std::size_t EventIndex::PageOf(EventId id) const {
-    const auto next_page = std::upper_bound(
-        pages_.begin(), pages_.end(), id,
-        [](EventId wanted, const Page& page) { return wanted < page.first_event; });
-    return static_cast<std::size_t>(next_page - pages_.begin()) - 1;
+std::size_t EventIndex::BlockOf(EventId id) const {
+    const auto next_block = std::upper_bound(
+        blocks_.begin(), blocks_.end(), id,
+        [](EventId wanted, const Block& block) { return wanted < block.first_event; });
+    return static_cast<std::size_t>(next_block - blocks_.begin()) - 1;
 }
 
 std::optional<IndexedEvent> EventIndex::Find(EventId id) const {
     if (id < first_event_ || id > last_event_) return std::nullopt;
-    const Page& page = pages_[PageOf(id)];
-    if (page.summaries.empty()) return std::nullopt;
-    const EventSummary& summary = page.summaries[id - page.first_event];
+    const Block& block = blocks_[BlockOf(id)];
+    if (block.digests.empty()) return std::nullopt;
+    const EventDigest& digest = block.digests[id - block.first_event];
     return IndexedEvent{.id = id,
-                        .at = page.start_time + summary.time_offset,
-                        .cause = summary.cause_distance == 0 ? 0 : id - summary.cause_distance,
-                        .send_event = summary.send_distance == 0 ? 0 : id - summary.send_distance,
-                        .summary = summary};
+                        .at = block.start_time + digest.time_offset,
+                        .cause = digest.cause_distance == 0 ? 0 : id - digest.cause_distance,
+                        .send_event = digest.send_distance == 0 ? 0 : id - digest.send_distance,
+                        .digest = digest};
 }
 
 EventId EventIndex::LastEventUntil(Micros at) const {
-    const auto next_page =
-        std::upper_bound(pages_.begin(), pages_.end(), at,
-                         [](Micros wanted, const Page& page) { return wanted < page.start_time; });
-    if (next_page == pages_.begin()) return first_event_ - 1;
-    const Page& page = *(next_page - 1);
-    if (page.summaries.empty() || page.end_time <= at)
-        return page.first_event + page.event_count - 1;
-    const auto summary =
-        std::upper_bound(page.summaries.begin(), page.summaries.end(), at - page.start_time,
-                         [](Micros wanted, const EventSummary& candidate) {
+    const auto next_block = std::upper_bound(
+        blocks_.begin(), blocks_.end(), at,
+        [](Micros wanted, const Block& block) { return wanted < block.start_time; });
+    if (next_block == blocks_.begin()) return first_event_ - 1;
+    const Block& block = *(next_block - 1);
+    if (block.digests.empty() || block.end_time <= at)
+        return block.first_event + block.event_count - 1;
+    const auto digest =
+        std::upper_bound(block.digests.begin(), block.digests.end(), at - block.start_time,
+                         [](Micros wanted, const EventDigest& candidate) {
                              return wanted < Micros{candidate.time_offset};
                          });
-    return page.first_event + static_cast<EventId>(summary - page.summaries.begin()) - 1;
+    return block.first_event + static_cast<EventId>(digest - block.digests.begin()) - 1;
 }
 
 std::size_t EventIndex::fixed_bytes() const {
     constexpr std::size_t kBytesOfMapNode = 64;
     std::size_t bytes =
-        pages_.size() * sizeof(Page) + send_events_by_message_.size() * kBytesOfMapNode;
+        blocks_.size() * sizeof(Block) + send_events_by_message_.size() * kBytesOfMapNode;
     for (const std::vector<StateBand>& bands : bands_) bytes += bands.size() * sizeof(StateBand);
     return bytes + partition_bands_.size() * sizeof(PartitionBand) +
            acknowledgments_.size() * sizeof(Acknowledgment);
 }
 
-void EventIndex::DropSummaries(std::size_t page) {
-    summary_count_ -= pages_[page].summaries.size();
-    pages_[page].summaries = std::vector<EventSummary>();
+void EventIndex::DropDigests(std::size_t block) {
+    digest_count_ -= blocks_[block].digests.size();
+    blocks_[block].digests = std::vector<EventDigest>();
 }
 
-void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> events,
-                                  SendEventMap& in_flight) {
-    Page& page = pages_[number];
-    if (!page.summaries.empty()) return;
-    page.summaries.reserve(page.event_count);
+void EventIndex::RestoreDigests(std::size_t number, std::span<const Event> events,
+                                SendEventMap& in_flight) {
+    Block& block = blocks_[number];
+    if (!block.digests.empty()) return;
+    block.digests.reserve(block.event_count);
     for (const Event& event : events) {
-        if (event.id >= page.first_event + page.event_count) break;
+        if (event.id >= block.first_event + block.event_count) break;
         const EventId send_event = OriginOf(event, in_flight);
-        if (event.id < page.first_event) continue;
-        page.summaries.push_back(SummarizeEvent(event, page.start_time, send_event));
+        if (event.id < block.first_event) continue;
+        block.digests.push_back(DigestOf(event, block.start_time, send_event));
     }
-    RAFT_CHECK(page.summaries.size() == page.event_count);
-    summary_count_ += page.summaries.size();
+    RAFT_CHECK(block.digests.size() == block.event_count);
+    digest_count_ += block.digests.size();
 }
 
 }  // namespace raft::sim

@@ -19,8 +19,8 @@
 
 namespace raft::sim {
 
-// The kind of an `EventSummary`, which determines the meaning of its `detail` and `peer_number`.
-enum class SummaryKind : std::uint8_t {
+// The kind of an `EventDigest`, which determines the meaning of its `detail` and `peer_number`.
+enum class DigestKind : std::uint8_t {
     kSent,       // Sent, injected or duplicated. `detail` is the `MessageType`.
     kDelivered,  // `detail` as for `kSent`.
     kLost,       // Lost or dropped. `detail` as for `kSent`.
@@ -46,16 +46,16 @@ enum class SummaryKind : std::uint8_t {
     kOther,
 };
 
-// One event in 16 bytes. Its id is implied by its index in the page.
-struct EventSummary {
-    std::uint32_t time_offset = 0;  // Microseconds since the start of its page.
+// One event in 16 bytes. Its id is implied by its index in the block.
+struct EventDigest {
+    std::uint32_t time_offset = 0;  // Microseconds since the start of its block.
     // Distance back to the cause, in events; 0 if none or too far.
     std::uint32_t cause_distance = 0;
     // For `kDelivered` and `kLost`: distance back to the event that sent the message. For `kSent`:
     // to `MessageEvent::input_event`, if it has one.
     std::uint32_t send_distance = 0;
-    SummaryKind kind = SummaryKind::kOther;
-    std::uint8_t detail = 0;  // See `SummaryKind`.
+    DigestKind kind = DigestKind::kOther;
+    std::uint8_t detail = 0;  // See `DigestKind`.
     // Server number, or 0. For a message the sender, or the receiver on delivery.
     std::uint8_t server_number = 0;
     std::uint8_t peer_number = 0;  // For a message or link, the other end; 0 if none.
@@ -64,13 +64,13 @@ struct EventSummary {
     static constexpr std::uint8_t kHeartbeatOrRejection = 0x80;
 };
 
-// An `EventSummary` with its id, timestamp and references resolved to absolute values.
+// An `EventDigest` with its id, timestamp and references resolved to absolute values.
 struct IndexedEvent {
     EventId id = 0;
     Micros at = 0;
     EventId cause = 0;
     EventId send_event = 0;
-    EventSummary summary{};
+    EventDigest digest{};
 };
 
 // A server's state and term from time `at` until its next band begins.
@@ -109,20 +109,20 @@ struct Acknowledgment {
 using SendEventMap = std::map<MessageId, EventId>;
 [[nodiscard]] SendEventMap SendEventsOf(const Network& network);
 
-// Stores event summaries in pages. In a very long run, old pages may drop their summaries, which
-// `History` regenerates on demand. Page totals and state bands are always available.
+// Stores event digests in blocks. In a very long run, old blocks may drop their digests, which
+// `History` regenerates on demand. Block totals and state bands are always available.
 class EventIndex {
   public:
-    static constexpr std::size_t kEventsPerPage = 8192;
+    static constexpr std::size_t kEventsPerBlock = 8192;
 
-    struct Page {
+    struct Block {
         EventId first_event = 0;
         Micros start_time = 0;
         Micros end_time = 0;  // Time of its last event.
         std::uint32_t event_count = 0;
         // The kinds of its events, so that a search can skip it without regenerating it.
-        std::bitset<static_cast<std::size_t>(SummaryKind::kOther) + 1> kinds{};
-        std::vector<EventSummary> summaries{};  // Empty if the summaries were dropped.
+        std::bitset<static_cast<std::size_t>(DigestKind::kOther) + 1> kinds{};
+        std::vector<EventDigest> digests{};  // Empty if the digests were dropped.
     };
 
     // Resets the index to start after event `last_event`, with the servers in their current state.
@@ -136,14 +136,14 @@ class EventIndex {
     // Starts a new partition band, unless the last one says the same. Call after link events, and
     // after every action.
     void MarkPartition(bool is_partitioned, Micros now);
-    // Discards everything after event `last_event`. REQUIRES: the page that is cut has its
-    // summaries.
+    // Discards everything after event `last_event`. REQUIRES: the block that is cut has its
+    // digests.
     void Truncate(EventId last_event, SendEventMap in_flight);
 
     [[nodiscard]] EventId first_event() const { return first_event_; }
     // `first_event() - 1` if empty.
     [[nodiscard]] EventId last_event() const { return last_event_; }
-    [[nodiscard]] const std::vector<Page>& pages() const { return pages_; }
+    [[nodiscard]] const std::vector<Block>& blocks() const { return blocks_; }
     // Per server (S1 first), in time order.
     [[nodiscard]] const std::vector<std::vector<StateBand>>& state_bands() const { return bands_; }
     // In time order. Before the first, the network is as at the fork.
@@ -156,32 +156,30 @@ class EventIndex {
     }
     // The first command that starts or stops random faults; 0 if there is none.
     [[nodiscard]] EventId random_faults_event() const { return random_faults_event_; }
-    // The index of the page that holds event `id`. REQUIRES: first_event() <= id <= last_event().
-    [[nodiscard]] std::size_t PageOf(EventId id) const;
-    // Returns nullopt if the event is not in this index or its page has dropped its summaries.
+    // The index of the block that holds event `id`. REQUIRES: first_event() <= id <= last_event().
+    [[nodiscard]] std::size_t BlockOf(EventId id) const;
+    // Returns nullopt if the event is not in this index or its block has dropped its digests.
     [[nodiscard]] std::optional<IndexedEvent> Find(EventId id) const;
     // The last event at or before `at`; `first_event() - 1` if there is none. If `at` falls within
-    // a page without summaries, returns that page's last event.
+    // a block without digests, returns that block's last event.
     [[nodiscard]] EventId LastEventUntil(Micros at) const;
 
     // ---- Memory ----
 
-    [[nodiscard]] std::size_t summary_count() const {
-        return summary_count_;
-    }  // Summaries in memory.
-    // The estimated memory that remains when all summaries have been dropped.
+    [[nodiscard]] std::size_t digest_count() const { return digest_count_; }  // Digests in memory.
+    // The estimated memory that remains when all digests have been dropped.
     [[nodiscard]] std::size_t fixed_bytes() const;
-    void DropSummaries(std::size_t page);
-    // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
+    void DropDigests(std::size_t block);
+    // Rebuilds a block's digests. REQUIRES: `events` is contiguous and covers the block (it may
     // start earlier), and `in_flight` is the state just before its first element. Advances
-    // `in_flight` to the end of the page.
-    void RestoreSummaries(std::size_t page, std::span<const Event> events, SendEventMap& in_flight);
+    // `in_flight` to the end of the block.
+    void RestoreDigests(std::size_t block, std::span<const Event> events, SendEventMap& in_flight);
 
   private:
     EventId first_event_ = 1;
     EventId last_event_ = 0;
-    std::size_t summary_count_ = 0;
-    std::vector<Page> pages_{};
+    std::size_t digest_count_ = 0;
+    std::vector<Block> blocks_{};
     std::vector<std::vector<StateBand>> bands_{};
     std::vector<PartitionBand> partition_bands_{};
     std::vector<Acknowledgment> acknowledgments_{};
@@ -189,9 +187,8 @@ class EventIndex {
     SendEventMap send_events_by_message_{};
 };
 
-// Summarizes `event` for a page that starts at `page_start_time`. `send_event` is the event that
-// put its message on the link, or 0.
-[[nodiscard]] EventSummary SummarizeEvent(const Event& event, Micros page_start_time,
-                                          EventId send_event);
+// Returns the digest of `event` for a block that starts at `block_start_time`. `send_event` is the
+// event that put its message on the link, or 0.
+[[nodiscard]] EventDigest DigestOf(const Event& event, Micros block_start_time, EventId send_event);
 
 }  // namespace raft::sim

@@ -60,31 +60,31 @@ Status History::Do(const Command& command) {
 
 namespace {
 
-// The equivalent of `IsStep` for an event summary.
-bool Counts(const EventSummary& summary, StepUnit unit) {
-    const SummaryKind kind = summary.kind;
+// The equivalent of `IsStep` for an event digest.
+bool Counts(const EventDigest& digest, StepUnit unit) {
+    const DigestKind kind = digest.kind;
     switch (unit) {
         case StepUnit::kMessage:
-            return kind == SummaryKind::kDelivered;
+            return kind == DigestKind::kDelivered;
         case StepUnit::kRole:
-            return kind == SummaryKind::kRole;
+            return kind == DigestKind::kRole;
         case StepUnit::kCommit:
-            return kind == SummaryKind::kCommit;
+            return kind == DigestKind::kCommit;
         case StepUnit::kTerm:
-            return kind == SummaryKind::kTerm ||
-                   (kind == SummaryKind::kRole && summary.peer_number != 0);
+            return kind == DigestKind::kTerm ||
+                   (kind == DigestKind::kRole && digest.peer_number != 0);
         case StepUnit::kViolation:
-            return kind == SummaryKind::kViolation || kind == SummaryKind::kStall;
+            return kind == DigestKind::kViolation || kind == DigestKind::kStall;
         default:
             return false;
     }
 }
 
-// Whether `page` may have an event that `Counts`. It need not have its summaries.
-bool MayCount(const EventIndex::Page& page, StepUnit unit) {
-    for (std::size_t kind = 0; kind < page.kinds.size(); ++kind) {
-        const EventSummary summary{.kind = static_cast<SummaryKind>(kind), .peer_number = 1};
-        if (page.kinds[kind] && Counts(summary, unit)) return true;
+// Whether `block` may have an event that `Counts`. It need not have its digests.
+bool MayCount(const EventIndex::Block& block, StepUnit unit) {
+    for (std::size_t kind = 0; kind < block.kinds.size(); ++kind) {
+        const EventDigest digest{.kind = static_cast<DigestKind>(kind), .peer_number = 1};
+        if (block.kinds[kind] && Counts(digest, unit)) return true;
     }
     return false;
 }
@@ -308,14 +308,14 @@ std::optional<EventId> History::LastOf(StepUnit unit, EventId last_event) {
         EventId id = std::min(last_event, LastEventOn(ancestor, current_.branch));
         while (id >= event_index.first_event()) {
             if (total_work_ > back_work_deadline_) return std::nullopt;
-            const std::size_t page_index = event_index.PageOf(id);
-            const EventIndex::Page& page = event_index.pages()[page_index];
-            const bool page_has_none = !MayCount(page, unit);
-            if (!page_has_none) LoadSummaries(ancestor, page_index);
-            for (; !page_has_none && id >= page.first_event; --id) {
-                if (Counts(page.summaries[id - page.first_event], unit)) return id;
+            const std::size_t block_index = event_index.BlockOf(id);
+            const EventIndex::Block& block = event_index.blocks()[block_index];
+            const bool block_has_none = !MayCount(block, unit);
+            if (!block_has_none) LoadDigests(ancestor, block_index);
+            for (; !block_has_none && id >= block.first_event; --id) {
+                if (Counts(block.digests[id - block.first_event], unit)) return id;
             }
-            id = page.first_event - 1;
+            id = block.first_event - 1;
         }
         if (!branches_[ancestor].parent.has_value()) return std::nullopt;
     }
@@ -701,41 +701,42 @@ std::optional<IndexedEvent> History::FindIndexed(BranchId branch, EventId event)
         EventIndex& event_index = branches_[ancestor].event_index;
         if (event >= event_index.first_event()) {
             if (event > LastEventOn(ancestor, branch)) return std::nullopt;
-            LoadSummaries(ancestor, event_index.PageOf(event));
+            LoadDigests(ancestor, event_index.BlockOf(event));
             return event_index.Find(event);
         }
         if (!branches_[ancestor].parent.has_value()) return std::nullopt;
     }
 }
 
-void History::LoadSummaries(BranchId owner, std::size_t first_page, EventId last_wanted) {
+void History::LoadDigests(BranchId owner, std::size_t first_block, EventId last_wanted) {
     EventIndex& event_index = branches_[owner].event_index;
-    const std::vector<EventIndex::Page>& pages = event_index.pages();
-    if (!pages[first_page].summaries.empty()) return;
-    Replay replay = StartReplayBeforeEvent(owner, pages[first_page].first_event);
+    const std::vector<EventIndex::Block>& blocks = event_index.blocks();
+    if (!blocks[first_block].digests.empty()) return;
+    Replay replay = StartReplayBeforeEvent(owner, blocks[first_block].first_event);
     replay.cluster.SetRecording(true);
     SendEventMap in_flight = SendEventsOf(replay.cluster.network());
     std::vector<Event> events;
     if (!branches_[owner].parent.has_value()) events = construction_events_;
-    const std::size_t end_page = std::min(pages.size(), first_page + limits_.max_reloaded_pages);
-    for (std::size_t i = first_page; i < end_page && pages[i].summaries.empty(); ++i) {
-        const EventId last_event = pages[i].first_event + pages[i].event_count - 1;
+    const std::size_t end_block =
+        std::min(blocks.size(), first_block + limits_.max_reloaded_blocks);
+    for (std::size_t i = first_block; i < end_block && blocks[i].digests.empty(); ++i) {
+        const EventId last_event = blocks[i].first_event + blocks[i].event_count - 1;
         while (replay.cluster.last_event() < last_event && ReplayOneMove(replay)) {
-            // If the page is far from the checkpoint, discard earlier events along the way.
-            const bool is_before_page = replay.cluster.last_event() < pages[i].first_event;
-            if (!is_before_page || replay.cluster.events().size() < EventIndex::kEventsPerPage)
+            // If the block is far from the checkpoint, discard earlier events along the way.
+            const bool is_before_block = replay.cluster.last_event() < blocks[i].first_event;
+            if (!is_before_block || replay.cluster.events().size() < EventIndex::kEventsPerBlock)
                 continue;
             replay.cluster.ClearEvents();
             in_flight = SendEventsOf(replay.cluster.network());
         }
         events.insert(events.end(), replay.cluster.events().begin(), replay.cluster.events().end());
         replay.cluster.ClearEvents();
-        event_index.RestoreSummaries(i, events, in_flight);
-        reloaded_summary_pages_.emplace_back(owner, i);
+        event_index.RestoreDigests(i, events, in_flight);
+        reloaded_digest_blocks_.emplace_back(owner, i);
         if (last_event >= last_wanted) break;
         std::erase_if(events, [&](const Event& event) { return event.id <= last_event; });
     }
-    TrimSummaries();
+    TrimDigests();
 }
 
 // Defined out of line so that they are compiled only once.

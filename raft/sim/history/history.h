@@ -100,11 +100,11 @@ struct HistoryLimits {
     EventId events_per_checkpoint = 8192;  // Plus as many again for every 2 MB of a checkpoint.
     std::size_t max_checkpoints = 256;
     std::size_t max_checkpoint_bytes = std::size_t{3} << 23;  // Unshared memory of all checkpoints.
-    std::size_t max_summaries = std::size_t{1} << 18;         // In all branches, except for these:
-    // The current branch's last pages always keep their summaries.
-    std::size_t protected_summary_pages = 16;
-    // So do the pages that were regenerated last, or a view could need a replay in every frame.
-    std::size_t max_reloaded_pages = 512;
+    std::size_t max_digests = std::size_t{1} << 18;           // In all branches, except for these:
+    // The current branch's last blocks always keep their digests.
+    std::size_t protected_digest_blocks = 16;
+    // So do the blocks that were regenerated last, or a view could need a replay in every frame.
+    std::size_t max_reloaded_blocks = 512;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
     std::size_t max_bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t max_branches = 1000;               // Pruned ones do not count.
@@ -275,15 +275,15 @@ class History {
     // not exist.
     [[nodiscard]] std::vector<Event> Events(BranchId branch, EventId first_event,
                                             EventId last_event);
-    // Returns the summary of `event`; nullopt if it is not on the path to `branch`.
+    // Returns the digest of `event`; nullopt if it is not on the path to `branch`.
     [[nodiscard]] std::optional<IndexedEvent> FindIndexed(BranchId branch, EventId event);
-    // Regenerates the summaries of a page of the branch `owner` if they were dropped. The same
-    // replay also serves the dropped pages that directly follow, as far as event `last_wanted`.
-    void LoadSummaries(BranchId owner, std::size_t page, EventId last_wanted = 0);
+    // Regenerates the digests of a block of the branch `owner` if they were dropped. The same
+    // replay also serves the dropped blocks that directly follow, as far as event `last_wanted`.
+    void LoadDigests(BranchId owner, std::size_t block, EventId last_wanted = 0);
 
-    // The number of checkpoints, and of event summaries, in memory.
+    // The number of checkpoints, and of event digests, in memory.
     [[nodiscard]] std::size_t checkpoint_count() const;
-    [[nodiscard]] std::size_t summary_count() const;
+    [[nodiscard]] std::size_t digest_count() const;
     // The estimated memory in bytes, without the cluster at the cursor and its events.
     [[nodiscard]] std::size_t retained_bytes() const { return retained_bytes_; }
     // An estimate of the computation so far, including replays. The unit is the cost of one simple
@@ -373,9 +373,9 @@ class History {
     bool EvictCheckpoint();
     // The last checkpoint on the path to the branch's fork. REQUIRES: `branch` is not the root.
     [[nodiscard]] const Checkpoint& BeforeFork(const Branch& branch) const;
-    void TrimSummaries();
-    // The branch's first page whose summaries may be dropped.
-    [[nodiscard]] std::optional<std::size_t> PageToEvict(BranchId branch) const;
+    void TrimDigests();
+    // The branch's first block whose digests may be dropped.
+    [[nodiscard]] std::optional<std::size_t> BlockToEvict(BranchId branch) const;
     void RecountRetainedBytes();
     // The work of replaying from the last checkpoint before `position` to the next one, or to the
     // end of `branch`.
@@ -436,8 +436,8 @@ class History {
     std::optional<Replay> temporary_checkpoint_{};
     // Emitted by the cluster's construction, so no replay reproduces them.
     std::vector<Event> construction_events_{};
-    // Recently regenerated pages.
-    std::deque<std::pair<BranchId, std::size_t>> reloaded_summary_pages_{};
+    // Recently regenerated blocks.
+    std::deque<std::pair<BranchId, std::size_t>> reloaded_digest_blocks_{};
     Status failure_{};  // See `TakeFailure`.
     // The scheduled command that failed; 0 if a limit was hit.
     std::uint64_t failed_command_id_ = 0;

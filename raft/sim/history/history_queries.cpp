@@ -19,16 +19,15 @@ namespace {
 constexpr std::size_t kShortChainMax = 6;
 
 bool EndsFlight(const IndexedEvent& event) {
-    return event.summary.kind == SummaryKind::kDelivered ||
-           event.summary.kind == SummaryKind::kLost;
+    return event.digest.kind == DigestKind::kDelivered || event.digest.kind == DigestKind::kLost;
 }
 
 // Whether the event adds little to an explanation: disk writes, timer resets, log changes, applies.
 bool IsBookkeeping(const IndexedEvent& event) {
-    switch (event.summary.kind) {
-        case SummaryKind::kOther:
-        case SummaryKind::kApplied:
-        case SummaryKind::kLog:
+    switch (event.digest.kind) {
+        case DigestKind::kOther:
+        case DigestKind::kApplied:
+        case DigestKind::kLog:
             return true;
         default:
             return false;
@@ -40,9 +39,9 @@ bool IsBookkeeping(const IndexedEvent& event) {
 std::vector<WhyStep> JoinMessages(const std::vector<IndexedEvent>& chain) {
     std::vector<WhyStep> steps;
     for (const IndexedEvent& event : chain) {
-        const bool is_matching_send =
-            steps.size() > 1 && event.summary.kind == SummaryKind::kSent &&
-            EndsFlight(steps.back().event) && steps.back().event.send_event == event.id;
+        const bool is_matching_send = steps.size() > 1 && event.digest.kind == DigestKind::kSent &&
+                                      EndsFlight(steps.back().event) &&
+                                      steps.back().event.send_event == event.id;
         if (is_matching_send) {
             steps.back().send_event = event.id;
             steps.back().sent_at = event.at;
@@ -96,33 +95,33 @@ IndexedPath::IndexedPath(const History& history, BranchId branch) {
     }
 }
 
-// ---- SummaryReader ----
+// ---- DigestReader ----
 
-SummaryReader::Found SummaryReader::Find(EventId id) const {
+DigestReader::Found DigestReader::Find(EventId id) const {
     for (auto segment = path_.segments().rbegin(); segment != path_.segments().rend(); ++segment) {
         if (id < segment->first_event || id > segment->last_event) continue;
-        const auto& pages = segment->event_index->pages();
-        // Nearly all pages are full, so try to compute the page number before searching.
-        std::size_t page_index = (id - segment->first_event) / EventIndex::kEventsPerPage;
+        const auto& blocks = segment->event_index->blocks();
+        // Nearly all blocks are full, so try to compute the block number before searching.
+        std::size_t block_index = (id - segment->first_event) / EventIndex::kEventsPerBlock;
         const bool guessed_right =
-            page_index < pages.size() && pages[page_index].first_event <= id &&
-            id < pages[page_index].first_event + pages[page_index].event_count;
-        if (!guessed_right) page_index = segment->event_index->PageOf(id);
-        const EventIndex::Page& page = pages[page_index];
-        if (page.summaries.empty()) history_.LoadSummaries(segment->branch, page_index);
-        const EventSummary& summary = page.summaries[id - page.first_event];
-        return {page.start_time + summary.time_offset, summary};
+            block_index < blocks.size() && blocks[block_index].first_event <= id &&
+            id < blocks[block_index].first_event + blocks[block_index].event_count;
+        if (!guessed_right) block_index = segment->event_index->BlockOf(id);
+        const EventIndex::Block& block = blocks[block_index];
+        if (block.digests.empty()) history_.LoadDigests(segment->branch, block_index);
+        const EventDigest& digest = block.digests[id - block.first_event];
+        return {block.start_time + digest.time_offset, digest};
     }
     return {};
 }
 
-EventId SummaryReader::LastEventUntil(Micros at) const {
+EventId DigestReader::LastEventUntil(Micros at) const {
     for (auto segment = path_.segments().rbegin(); segment != path_.segments().rend(); ++segment) {
         const EventIndex& event_index = *segment->event_index;
         const EventId bound = std::min(event_index.LastEventUntil(at), segment->last_event);
         if (bound < segment->first_event) continue;
-        // The index knows only the right page until that has its summaries.
-        history_.LoadSummaries(segment->branch, event_index.PageOf(bound));
+        // The index knows only the right block until that has its digests.
+        history_.LoadDigests(segment->branch, event_index.BlockOf(bound));
         return std::min(event_index.LastEventUntil(at), bound);
     }
     return 0;

@@ -43,7 +43,7 @@ struct CondensedChain {
                                            std::size_t head_count = 7, std::size_t tail_count = 3);
 
 // A view of the event indices along the path to a branch, as one sequence. Cheap to construct;
-// valid until the history moves or grows. Use `SummaryReader` to read their summaries.
+// valid until the history moves or grows. Use `DigestReader` to read their digests.
 class IndexedPath {
   public:
     // The portion of one branch's own part that lies on the path.
@@ -63,27 +63,26 @@ class IndexedPath {
     std::vector<PathSegment> segments_{};
 };
 
-// Reads the event summaries on the path to the current branch, and regenerates those that were
+// Reads the event digests on the path to the current branch, and regenerates those that were
 // dropped. Cheap to construct; valid until the history moves or grows.
-class SummaryReader {
+class DigestReader {
   public:
     // A view must not read events that lie further apart, or it would regenerate them in every
-    // frame; see `HistoryLimits::max_reloaded_pages`.
+    // frame; see `HistoryLimits::max_reloaded_blocks`.
     static constexpr EventId kReach = 4'000'000;
 
     struct Found {
         Micros at = 0;
-        std::optional<EventSummary> summary{};  // A copy, because a later read may drop its page.
+        std::optional<EventDigest> digest{};  // A copy, because a later read may drop its block.
     };
 
-    explicit SummaryReader(History& history)
-        : history_(history), path_(history, history.branch()) {}
+    explicit DigestReader(History& history) : history_(history), path_(history, history.branch()) {}
 
-    // The result has no `summary` if the event is not on the path.
+    // The result has no `digest` if the event is not on the path.
     [[nodiscard]] Found Find(EventId id) const;
     // The last event at or before `at`; 0 if there is none.
     [[nodiscard]] EventId LastEventUntil(Micros at) const;
-    // Calls `visit(id, at, summary)`, in order, for each event in [first, last] that is on the path
+    // Calls `visit(id, at, digest)`, in order, for each event in [first, last] that is on the path
     // and within `kReach` of `last`.
     template <class Look>
     void Each(EventId first, EventId last, Look&& visit) const;
@@ -94,18 +93,18 @@ class SummaryReader {
 };
 
 template <class Look>
-void SummaryReader::Each(EventId first, EventId last, Look&& visit) const {
+void DigestReader::Each(EventId first, EventId last, Look&& visit) const {
     first = std::max(first, last - std::min(last, kReach));
     for (const IndexedPath::PathSegment& segment : path_.segments()) {
         const EventId to = std::min(last, segment.last_event);
         for (EventId id = std::max(first, segment.first_event); id <= to;) {
-            const std::size_t page_index = segment.event_index->PageOf(id);
-            history_.LoadSummaries(segment.branch, page_index, to);
-            const EventIndex::Page& page = segment.event_index->pages()[page_index];
-            // If `visit` causes the page to be dropped, the outer loop loads it again.
-            for (; id <= to && id - page.first_event < page.summaries.size(); ++id) {
-                const EventSummary summary = page.summaries[id - page.first_event];
-                visit(id, page.start_time + summary.time_offset, summary);
+            const std::size_t block_index = segment.event_index->BlockOf(id);
+            history_.LoadDigests(segment.branch, block_index, to);
+            const EventIndex::Block& block = segment.event_index->blocks()[block_index];
+            // If `visit` causes the block to be dropped, the outer loop loads it again.
+            for (; id <= to && id - block.first_event < block.digests.size(); ++id) {
+                const EventDigest digest = block.digests[id - block.first_event];
+                visit(id, block.start_time + digest.time_offset, digest);
             }
         }
     }

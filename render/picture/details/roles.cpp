@@ -14,10 +14,10 @@ namespace render::views {
 
 namespace {
 
+using raft::sim::DigestKind;
 using raft::sim::EventId;
 using raft::sim::Server;
 using raft::sim::StateBand;
-using raft::sim::SummaryKind;
 
 constexpr float kRolesStripHeight = 32;   // Height of a one-line state (down, learner).
 constexpr float kRolesHeaderHeight = 24;  // Height of a state's name.
@@ -269,10 +269,10 @@ class RoleMachine {
         if (count.occurrences == 0 || count.event != 0) return count.event;
         const bool is_membership_change =
             transition == RoleTransition::kPromote || transition == RoleTransition::kDemote;
-        const SummaryKind kind = transition == RoleTransition::kCrash     ? SummaryKind::kCrash
-                                 : transition == RoleTransition::kRestart ? SummaryKind::kRestart
-                                 : is_membership_change                   ? SummaryKind::kLog
-                                                                          : SummaryKind::kRole;
+        const DigestKind kind = transition == RoleTransition::kCrash     ? DigestKind::kCrash
+                                : transition == RoleTransition::kRestart ? DigestKind::kRestart
+                                : is_membership_change                   ? DigestKind::kLog
+                                                                         : DigestKind::kRole;
         count.event = EventStartingBand(view_.past.history, count.last_band,
                                         count.previous_band_event, count.last_slot, kind);
         if (count.event == 0) count.event = count.last_band.previous_event;

@@ -90,7 +90,7 @@ void BandReader::Read(const History& history,
 }
 
 EventId EventStartingBand(History& history, const StateBand& band, EventId since,
-                          std::size_t server, raft::sim::SummaryKind kind) {
+                          std::size_t server, raft::sim::DigestKind kind) {
     // `band.previous_event` is the last event of the step that started the band, so search
     // backwards.
     constexpr EventId kSearchDistanceMax = 2'000;
@@ -100,8 +100,7 @@ EventId EventStartingBand(History& history, const StateBand& band, EventId since
     for (EventId id = band.previous_event; id > search_limit; --id) {
         const auto indexed = history.FindIndexed(history.branch(), id);
         if (!indexed) break;
-        if (indexed->summary.kind == kind && indexed->summary.server_number == server + 1)
-            return id;
+        if (indexed->digest.kind == kind && indexed->digest.server_number == server + 1) return id;
     }
     return 0;
 }

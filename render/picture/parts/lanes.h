@@ -73,6 +73,6 @@ class BandReader {
 [[nodiscard]] raft::sim::EventId EventStartingBand(raft::sim::History& history,
                                                    const raft::sim::StateBand& band,
                                                    raft::sim::EventId since, std::size_t server,
-                                                   raft::sim::SummaryKind kind);
+                                                   raft::sim::DigestKind kind);
 
 }  // namespace render::views

@@ -82,11 +82,11 @@ std::string EntriesText(const PictureView& view, raft::Index first, raft::Index 
 // Returns whether the receiver of `arrow` advances its commitIndex on its arrival.
 bool AdvancesCommit(const PictureView& view, const MessageArrow& arrow) {
     if (arrow.fate != MessageArrow::Fate::kDelivered) return false;
-    const sim::SummaryReader path(view.past.history);
+    const sim::DigestReader path(view.past.history);
     bool advances = false;
     path.Each(path.LastEventUntil(arrow.ends_at - 1) + 1, path.LastEventUntil(arrow.ends_at),
-              [&](sim::EventId /*id*/, Micros /*at*/, const sim::EventSummary& event) {
-                  advances |= event.kind == sim::SummaryKind::kCommit &&
+              [&](sim::EventId /*id*/, Micros /*at*/, const sim::EventDigest& event) {
+                  advances |= event.kind == sim::DigestKind::kCommit &&
                               event.server_number == arrow.to_lane + 1;
               });
     return advances;
@@ -347,16 +347,15 @@ class Diagram {
             const std::array middle{Vec2{(left + right) / 2, y + theme_.font_size.tiny * 0.7F}};
             Write(middle, view_.Say(_("link cut")), LabelStyle());
         };
-        sim::SummaryReader(view_.past.history)
-            .Each(
-                1, view_.cluster.last_event(),
-                [&](EventId, Micros at, const sim::EventSummary& event_summary) {
-                    if (event_summary.kind == sim::SummaryKind::kCut)
-                        cut_start_times.emplace(event_summary.server_number - 1U, at);
-                    if (event_summary.kind != sim::SummaryKind::kHeal) return;
-                    if (const auto cut = cut_start_times.extract(event_summary.server_number - 1U))
-                        draw(cut.key(), cut.mapped(), at);
-                });
+        sim::DigestReader(view_.past.history)
+            .Each(1, view_.cluster.last_event(),
+                  [&](EventId, Micros at, const sim::EventDigest& event_digest) {
+                      if (event_digest.kind == sim::DigestKind::kCut)
+                          cut_start_times.emplace(event_digest.server_number - 1U, at);
+                      if (event_digest.kind != sim::DigestKind::kHeal) return;
+                      if (const auto cut = cut_start_times.extract(event_digest.server_number - 1U))
+                          draw(cut.key(), cut.mapped(), at);
+                  });
         for (const auto& [lane, from] : cut_start_times) draw(lane, from, view_.cluster.now());
     }
 

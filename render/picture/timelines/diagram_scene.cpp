@@ -17,27 +17,27 @@ namespace render::views {
 
 namespace {
 
+using raft::sim::DigestKind;
+using raft::sim::DigestReader;
+using raft::sim::EventDigest;
 using raft::sim::EventId;
-using raft::sim::EventSummary;
 using raft::sim::Micros;
-using raft::sim::SummaryKind;
-using raft::sim::SummaryReader;
 
 // How many events before the end are searched for steps, and after it for arrivals.
 constexpr EventId kSearchedEventCount = 10'000;
 constexpr float kLabeledHopWidthMin = 24;  // In unscaled pixels; see `HopOf`.
 
 // Returns the messages that end at `start` or later and were sent until `end`, in the order sent.
-std::vector<MessageArrow> ArrowsWithin(const PictureView& view, const SummaryReader& path,
+std::vector<MessageArrow> ArrowsWithin(const PictureView& view, const DigestReader& path,
                                        Micros start, Micros end) {
     using enum MessageArrow::Fate;
     std::vector<MessageArrow> arrows;
     const EventId last =
         std::min(path.LastEventUntil(end) + kSearchedEventCount, view.cluster.last_event());
     const auto add = [&](EventId send_event_id, Micros ends_at, MessageArrow::Fate fate) {
-        if (send_event_id > last || last - send_event_id > SummaryReader::kReach) return;
+        if (send_event_id > last || last - send_event_id > DigestReader::kReach) return;
         const auto [sent_at, send] = path.Find(send_event_id);
-        if (!send || send->kind != SummaryKind::kSent || sent_at > end ||
+        if (!send || send->kind != DigestKind::kSent || sent_at > end ||
             !view.cluster.Has(raft::NodeId{send->server_number}) ||
             !view.cluster.Has(raft::NodeId{send->peer_number}) ||
             send->server_number == send->peer_number)
@@ -45,18 +45,18 @@ std::vector<MessageArrow> ArrowsWithin(const PictureView& view, const SummaryRea
         const std::size_t from = send->server_number - 1U;
         const std::size_t to = send->peer_number - 1U;
         const auto type =
-            static_cast<raft::MessageType>(send->detail & ~EventSummary::kHeartbeatOrRejection);
+            static_cast<raft::MessageType>(send->detail & ~EventDigest::kHeartbeatOrRejection);
         if (IsHidden(view, type, NodeAt(from), NodeAt(to))) return;
-        const bool has_flag = (send->detail & EventSummary::kHeartbeatOrRejection) != 0;
+        const bool has_flag = (send->detail & EventDigest::kHeartbeatOrRejection) != 0;
         const bool is_reply = raft::IsReply(type);
         arrows.push_back({send_event_id, from, to, sent_at, ends_at, type, nullptr, fate, is_reply,
                           has_flag && !is_reply, has_flag && is_reply});
     };
     path.Each(path.LastEventUntil(start - 1) + 1, last,
-              [&](EventId id, Micros at, const EventSummary& event) {
-                  if (event.kind == SummaryKind::kSent || event.send_distance == 0 || at < start)
+              [&](EventId id, Micros at, const EventDigest& event) {
+                  if (event.kind == DigestKind::kSent || event.send_distance == 0 || at < start)
                       return;
-                  const auto fate = event.kind == SummaryKind::kLost ? kLost : kDelivered;
+                  const auto fate = event.kind == DigestKind::kLost ? kLost : kDelivered;
                   add(id - event.send_distance, at, at > end ? kInFlight : fate);
               });
     for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
@@ -68,20 +68,20 @@ std::vector<MessageArrow> ArrowsWithin(const PictureView& view, const SummaryRea
 }
 
 // Returns the event that sent the request which the event `id` replies to, or 0 if it is unknown.
-EventId RequestAnsweredBy(const SummaryReader& path, EventId id) {
-    std::optional<EventSummary> event = path.Find(id).summary;
+EventId RequestAnsweredBy(const DigestReader& path, EventId id) {
+    std::optional<EventDigest> event = path.Find(id).digest;
     // The cause of a duplicate is the sending of its original.
-    while (event && event->kind == SummaryKind::kSent && event->cause_distance != 0) {
+    while (event && event->kind == DigestKind::kSent && event->cause_distance != 0) {
         id -= event->send_distance != 0 ? event->send_distance : event->cause_distance;
-        event = path.Find(id).summary;
+        event = path.Find(id).digest;
     }
-    const bool is_delivery = event && event->kind == SummaryKind::kDelivered;
+    const bool is_delivery = event && event->kind == DigestKind::kDelivered;
     return is_delivery ? id - event->send_distance : 0;
 }
 
 // Sets `is_heartbeat` on the replies to heartbeats, and clears it on rejected probes. The replies
 // in an imported trace stay unpaired, because their causes are only inferred.
-void PairReplies(const SummaryReader& path, bool is_imported, std::vector<MessageArrow>& arrows) {
+void PairReplies(const DigestReader& path, bool is_imported, std::vector<MessageArrow>& arrows) {
     for (MessageArrow& reply : arrows) {
         if (reply.type != raft::MessageType::kAppendEntriesReply) continue;
         const EventId id = is_imported ? 0 : RequestAnsweredBy(path, reply.send_event_id);
@@ -89,8 +89,8 @@ void PairReplies(const SummaryReader& path, bool is_imported, std::vector<Messag
             const auto probe =
                 std::ranges::lower_bound(arrows, id, {}, &MessageArrow::send_event_id);
             if (probe->send_event_id == id) probe->is_heartbeat = false;
-        } else if (const std::optional<EventSummary> request = path.Find(id).summary) {
-            reply.is_heartbeat = (request->detail & EventSummary::kHeartbeatOrRejection) != 0;
+        } else if (const std::optional<EventDigest> request = path.Find(id).digest) {
+            reply.is_heartbeat = (request->detail & EventDigest::kHeartbeatOrRejection) != 0;
         } else {
             reply.is_unpaired = true;
         }
@@ -153,12 +153,12 @@ Micros RecallClients(const PictureView& view, TimeInterval range, DiagramScene& 
 }
 
 // Adds the leaders' commits at the times that `scene` shows.
-void AddCommitMarks(const PictureView& view, const SummaryReader& path, DiagramScene& scene) {
+void AddCommitMarks(const PictureView& view, const DigestReader& path, DiagramScene& scene) {
     const EventId last = std::min(path.LastEventUntil(scene.end_time), view.cluster.last_event());
     for (const auto& [start, end] : scene.axis.intervals()) {
         path.Each(path.LastEventUntil(start - 1) + 1, std::min(path.LastEventUntil(end), last),
-                  [&](EventId id, Micros at, const EventSummary& event) {
-                      if (event.kind == SummaryKind::kCommit && event.detail != 0 &&
+                  [&](EventId id, Micros at, const EventDigest& event) {
+                      if (event.kind == DigestKind::kCommit && event.detail != 0 &&
                           !IsHidden(view, raft::NodeId{event.server_number}))
                           scene.commits.push_back({id, event.server_number - 1U, at});
                   });
@@ -279,11 +279,11 @@ class IntervalChooser {
 
     // A heartbeat from which a follower learns of a commit is not idle time.
     void AddCommits() {
-        const SummaryReader path(view_.past.history);
+        const DigestReader path(view_.past.history);
         const EventId last = std::min(path.LastEventUntil(end_), view_.cluster.last_event());
         path.Each(path.LastEventUntil(start_ - 1) + 1, last,
-                  [&](EventId /*id*/, Micros at, const EventSummary& event) {
-                      if (event.kind == SummaryKind::kCommit &&
+                  [&](EventId /*id*/, Micros at, const EventDigest& event) {
+                      if (event.kind == DigestKind::kCommit &&
                           !IsHidden(view_, raft::NodeId{event.server_number}))
                           Add(at);
                   });
@@ -434,7 +434,7 @@ std::vector<std::string> LaneNames(const PictureView& view) {
 DiagramScene DiagramSceneOf(const PictureView& view, float left, float right) {
     constexpr std::size_t kArrowsMax = 400;  // More would be unreadable.
     constexpr Micros kLengthWithoutMessages = 300 * raft::sim::kSecond;
-    const SummaryReader path(view.past.history);
+    const DigestReader path(view.past.history);
     const std::optional<TimeRange>& range = view.style.time_range;
     const Micros end = range ? range->end : view.cluster.now();
     // An imported trace may have too few messages to be divided into steps.

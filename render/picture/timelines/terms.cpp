@@ -530,9 +530,8 @@ class TermStrip {
 
     // Describes the vote count that elected `leader`; empty if it is unavailable.
     [[nodiscard]] std::string VotesOf(const TermLeader& leader) const {
-        const raft::sim::EventId election_event_id =
-            EventStartingBand(view_.past.history, leader.election_band, 0, leader.slot,
-                              raft::sim::SummaryKind::kRole);
+        const raft::sim::EventId election_event_id = EventStartingBand(
+            view_.past.history, leader.election_band, 0, leader.slot, raft::sim::DigestKind::kRole);
         // The deciding vote is the event just before the role change.
         const raft::sim::Event* const event =
             election_event_id == 0 ? nullptr : view_.past.find_event(election_event_id - 1);

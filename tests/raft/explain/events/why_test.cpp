@@ -18,16 +18,16 @@ namespace raft::explain::why_test {
 namespace {
 
 // The last event of this kind.
-EventId LastOf(History& history, SummaryKind kind, std::uint8_t detail) {
+EventId LastOf(History& history, DigestKind kind, std::uint8_t detail) {
     for (EventId id = history.cluster().last_event(); id > 0; --id) {
         const auto noted = history.FindIndexed(history.branch(), id);
-        if (noted && noted->summary.kind == kind && noted->summary.detail == detail) return id;
+        if (noted && noted->digest.kind == kind && noted->digest.detail == detail) return id;
     }
     return 0;
 }
 
 EventId LastElection(History& history) {
-    return LastOf(history, SummaryKind::kRole, static_cast<std::uint8_t>(Role::kLeader));
+    return LastOf(history, DigestKind::kRole, static_cast<std::uint8_t>(Role::kLeader));
 }
 
 Event EventOf(History& history, EventId id) {
@@ -36,9 +36,9 @@ Event EventOf(History& history, EventId id) {
     return events[0];
 }
 
-std::vector<SummaryKind> KindsOf(const std::vector<WhyStep>& steps) {
-    std::vector<SummaryKind> kinds;
-    for (const WhyStep& step : steps) kinds.push_back(step.event.summary.kind);
+std::vector<DigestKind> KindsOf(const std::vector<WhyStep>& steps) {
+    std::vector<DigestKind> kinds;
+    for (const WhyStep& step : steps) kinds.push_back(step.event.digest.kind);
     return kinds;
 }
 
@@ -73,7 +73,7 @@ struct ClusterWithLeader {
 void CheckRoot(ClusterWithLeader& led, const CondensedChain& told, const std::string& command) {
     REQUIRE(told.steps.size() >= 2);
     CHECK(told.omitted_count == 0);
-    CHECK(told.steps.front().event.summary.kind == SummaryKind::kRole);
+    CHECK(told.steps.front().event.digest.kind == DigestKind::kRole);
     CHECK(told.steps.back().event.cause == 0);
     const Event root = EventOf(led.history, told.steps.back().event.id);
     const auto* const done = std::get_if<CommandEvent>(&root.body);
@@ -87,7 +87,7 @@ TEST_CASE("why: an election traces back through vote, request and timer to the c
     ClusterWithLeader led;
     const CondensedChain told = led.After("crash " + led.leader);
     CheckRoot(led, told, "crash " + led.leader);
-    using Kind = SummaryKind;
+    using Kind = DigestKind;
     CHECK(KindsOf(told.steps) == std::vector{Kind::kRole, Kind::kDelivered, Kind::kDelivered,
                                              Kind::kTimer, Kind::kCrash, Kind::kCommand});
     // Each send is merged into the step of its delivery.
@@ -111,7 +111,7 @@ TEST_CASE("why: a leader that was paused") {
     ClusterWithLeader led;
     const CondensedChain told = led.After("pause " + led.leader);
     CheckRoot(led, told, "pause " + led.leader);
-    CHECK(told.steps[told.steps.size() - 2].event.summary.kind == SummaryKind::kPause);
+    CHECK(told.steps[told.steps.size() - 2].event.digest.kind == DigestKind::kPause);
 }
 
 TEST_CASE("why: a leader that was cut off") {
@@ -119,8 +119,8 @@ TEST_CASE("why: a leader that was cut off") {
     const CondensedChain told = led.After("isolate " + led.leader);
     CheckRoot(led, told, "isolate " + led.leader);
     const auto kinds = KindsOf(told.steps);
-    CHECK(std::count(kinds.begin(), kinds.end(), SummaryKind::kCut) == 1);
-    CHECK(std::count(kinds.begin(), kinds.end(), SummaryKind::kLost) == 1);
+    CHECK(std::count(kinds.begin(), kinds.end(), DigestKind::kCut) == 1);
+    CHECK(std::count(kinds.begin(), kinds.end(), DigestKind::kLost) == 1);
 }
 
 TEST_CASE("why: heartbeats that were lost at random") {
@@ -131,7 +131,7 @@ TEST_CASE("why: heartbeats that were lost at random") {
     }
     const CondensedChain told = led.After("run 10ms");
     const auto kinds = KindsOf(told.steps);
-    CHECK(std::count(kinds.begin(), kinds.end(), SummaryKind::kLost) == 1);
+    CHECK(std::count(kinds.begin(), kinds.end(), DigestKind::kLost) == 1);
     CHECK(told.steps.back().event.cause == 0);
 }
 
@@ -154,7 +154,7 @@ TEST_CASE("why: the first election traces back to the initial timer") {
     const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     REQUIRE(inside != nullptr);
     CHECK(std::holds_alternative<TimerRestarted>(*inside));
-    CHECK(told.steps[told.steps.size() - 2].event.summary.kind == SummaryKind::kTimer);
+    CHECK(told.steps[told.steps.size() - 2].event.digest.kind == DigestKind::kTimer);
 }
 
 TEST_CASE("why: the send is a separate step if the question is about the delivery") {
@@ -162,19 +162,19 @@ TEST_CASE("why: the send is a separate step if the question is about the deliver
     (void)led.After("crash " + led.leader);
     const auto chain = CauseChainOf(led.history, led.history.branch(), LastElection(led.history));
     REQUIRE(chain.size() > 3);
-    REQUIRE(chain[1].summary.kind == SummaryKind::kDelivered);
+    REQUIRE(chain[1].digest.kind == DigestKind::kDelivered);
     const CondensedChain told = CondenseChain({chain.begin() + 1, chain.end()});
     CHECK(told.steps[0].event.id == chain[1].id);
     CHECK(told.steps[0].send_event == 0);
     CHECK(told.steps[1].event.id == chain[2].id);
-    CHECK(told.steps[1].event.summary.kind == SummaryKind::kSent);
+    CHECK(told.steps[1].event.digest.kind == DigestKind::kSent);
 }
 
 TEST_CASE("why: a long chain keeps its first and last steps, and counts the rest") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 30; id > 0; --id) {
         chain.push_back({.id = id, .at = static_cast<Micros>(id), .cause = id - 1});
-        chain.back().summary.kind = SummaryKind::kVote;
+        chain.back().digest.kind = DigestKind::kVote;
     }
     CondensedChain told = CondenseChain(chain);
     REQUIRE(told.steps.size() == 10);
@@ -190,11 +190,11 @@ TEST_CASE("why: a long chain keeps its first and last steps, and counts the rest
 TEST_CASE("why: a long chain omits minor events, except the direct cause and the root") {
     std::vector<IndexedEvent> chain;
     for (EventId id = 12; id > 0; --id) chain.push_back({.id = id, .cause = id - 1});
-    chain[0].summary.kind = SummaryKind::kCommit;
-    chain[5].summary.kind = SummaryKind::kTimer;
+    chain[0].digest.kind = DigestKind::kCommit;
+    chain[5].digest.kind = DigestKind::kTimer;
     const CondensedChain told = CondenseChain(chain);
-    CHECK(KindsOf(told.steps) == std::vector{SummaryKind::kCommit, SummaryKind::kOther,
-                                             SummaryKind::kTimer, SummaryKind::kOther});
+    CHECK(KindsOf(told.steps) == std::vector{DigestKind::kCommit, DigestKind::kOther,
+                                             DigestKind::kTimer, DigestKind::kOther});
     chain.resize(6);
     CHECK(CondenseChain(chain).steps.size() == 6);
 }

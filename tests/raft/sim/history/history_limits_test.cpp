@@ -1,6 +1,6 @@
 // Tests that a long history stays within its memory limits.
 //
-// Checkpoints and event summaries are evicted, yet every position and summary must remain
+// Checkpoints and event digests are evicted, yet every position and digest must remain
 // recoverable.
 #include <doctest/doctest.h>
 #ifdef __APPLE__
@@ -47,8 +47,8 @@ std::size_t BytesInUse() {
 TEST_CASE("history limits: a command that exceeds the memory limit is rolled back") {
     const HistoryLimits limits{.events_per_checkpoint = 1024,
                                .max_checkpoints = 4,
-                               .max_summaries = 10'000,
-                               .protected_summary_pages = 1,
+                               .max_digests = 10'000,
+                               .protected_digest_blocks = 1,
                                .max_bytes = 10'000'000};
     History history(Cluster(), limits);
     REQUIRE(history.Do(RunFor{500 * kMillisecond}).ok());
@@ -89,8 +89,8 @@ TEST_CASE("history limits: a command that exceeds the memory limit is rolled bac
 TEST_CASE("history limits: a long run grows only by one shared copy of the log") {
     const HistoryLimits limits{.events_per_checkpoint = 1024,
                                .max_checkpoints = 8,
-                               .max_summaries = 10'000,
-                               .protected_summary_pages = 1};
+                               .max_digests = 10'000,
+                               .protected_digest_blocks = 1};
     History history(Cluster(), limits);
     REQUIRE(history.Do(Load{.commands_per_second = 2000}).ok());
     const auto run_until = [&](Micros at) {
@@ -113,9 +113,9 @@ TEST_CASE("history limits: a long run grows only by one shared copy of the log")
 TEST_CASE("history limits: memory stays bounded, and every position and event is recoverable") {
     const HistoryLimits limits{.events_per_checkpoint = 1024,
                                .max_checkpoints = 12,
-                               .max_summaries = 60'000,
-                               .protected_summary_pages = 4,
-                               .max_reloaded_pages = 4};
+                               .max_digests = 60'000,
+                               .protected_digest_blocks = 4,
+                               .max_reloaded_blocks = 4};
     History history(Cluster(), limits);
     REQUIRE(history.Do(Load{.commands_per_second = 300}).ok());
     std::vector<Seen> seen;
@@ -124,17 +124,16 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
         history.ClearEvents();
         seen.push_back({history.cursor(), StateText(history.cluster())});
         CHECK(history.checkpoint_count() <= limits.max_checkpoints);
-        CHECK(history.summary_count() <=
-              limits.max_summaries +
-                  (limits.protected_summary_pages + 1) * EventIndex::kEventsPerPage);
+        CHECK(history.digest_count() <= limits.max_digests + (limits.protected_digest_blocks + 1) *
+                                                                 EventIndex::kEventsPerBlock);
     }
     const EventIndex& event_index = history.branches()[0].event_index;
-    CHECK(event_index.pages().front().summaries.empty());
+    CHECK(event_index.blocks().front().digests.empty());
     for (const Seen& one : seen) {
         history.Go(one.cursor);
         CHECK(StateText(history.cluster()) == one.state);
     }
-    // Evicted summaries are recomputed on demand, within the limit.
+    // Evicted digests are recomputed on demand, within the limit.
     const std::vector<Event> events = history.Events(0, 1, 20'000);
     REQUIRE(events.size() == 20'000);
     for (EventId id = 1; id <= 20'000; id += 50) {
@@ -143,14 +142,14 @@ TEST_CASE("history limits: memory stays bounded, and every position and event is
         CHECK(noted->cause == events[id - 1].cause);
         CHECK(noted->at == events[id - 1].at);
     }
-    CHECK(history.summary_count() <=
-          limits.max_summaries + (limits.protected_summary_pages + 1) * EventIndex::kEventsPerPage);
+    CHECK(history.digest_count() <=
+          limits.max_digests + (limits.protected_digest_blocks + 1) * EventIndex::kEventsPerBlock);
 }
 
-TEST_CASE("history limits: back skips the dropped pages that lack what it looks for") {
+TEST_CASE("history limits: back skips the dropped blocks that lack what it looks for") {
     History history(
         Cluster(),
-        {.max_summaries = 0, .protected_summary_pages = 1, .max_back_command_work = 40'000});
+        {.max_digests = 0, .protected_digest_blocks = 1, .max_back_command_work = 40'000});
     Do(history, {"run until leader", "load 500/s", "run 10s"});
     REQUIRE(history.cluster().last_event() > 80'000);
     CHECK(Try(history, "back term").ok());

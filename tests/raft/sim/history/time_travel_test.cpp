@@ -346,19 +346,19 @@ TEST_CASE("time travel: replayed events equal the originals, and the index agree
         if (message == nullptr || message->fate != MessageFate::kDelivered) continue;
         const auto sent = history.FindIndexed(0, noted->send_event);
         REQUIRE(sent.has_value());
-        CHECK(sent->summary.kind == SummaryKind::kSent);
+        CHECK(sent->digest.kind == DigestKind::kSent);
         CHECK(sent->at == message->sent_at);
     }
     CHECK(!history.FindIndexed(0, last + 1).has_value());
-    // Evicted summaries are rebuilt identically.
+    // Evicted digests are rebuilt identically.
     const EventIndex& event_index = history.branches()[0].event_index;
-    const auto before = event_index.Find(event_index.pages()[0].first_event + 77);
+    const auto before = event_index.Find(event_index.blocks()[0].first_event + 77);
     EventIndex copy = event_index;
-    copy.DropSummaries(0);
-    CHECK(!copy.Find(event_index.pages()[0].first_event + 77).has_value());
+    copy.DropDigests(0);
+    CHECK(!copy.Find(event_index.blocks()[0].first_event + 77).has_value());
     SendEventMap in_flight;
-    copy.RestoreSummaries(0, lived, in_flight);
-    const auto after = copy.Find(event_index.pages()[0].first_event + 77);
+    copy.RestoreDigests(0, lived, in_flight);
+    const auto after = copy.Find(event_index.blocks()[0].first_event + 77);
     REQUIRE(before.has_value());
     REQUIRE(after.has_value());
     CHECK(after->send_event == before->send_event);

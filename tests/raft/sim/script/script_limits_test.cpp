@@ -155,7 +155,7 @@ TEST_CASE("script limits: simulated bytes take neither memory nor work") {
 
 TEST_CASE("script limits: only uncompacted entries count for a restart that would apply them") {
     const auto bytes_with = [](const std::string& interval) {
-        History history(Cluster(), {.max_checkpoints = 2, .max_summaries = 0});
+        History history(Cluster(), {.max_checkpoints = 2, .max_digests = 0});
         history.SetDiscardsEvents(true);
         Do(history, {"cluster 1", "set snapshot-every " + interval, "load 1000/s", "run 10s"});
         return history.retained_bytes();

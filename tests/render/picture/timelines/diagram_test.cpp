@@ -266,7 +266,7 @@ TEST_CASE("diagram: labels keep apart, also under load") {
     }
 }
 
-TEST_CASE("diagram: the messages of the past do not depend on whether summaries were dropped") {
+TEST_CASE("diagram: the messages of the past do not depend on whether digests were dropped") {
     const auto arrows_with = [](raft::sim::HistoryLimits limits) {
         HeadlessScreen screen;
         screen.history = raft::sim::History(raft::sim::Cluster(), limits);
@@ -282,7 +282,7 @@ TEST_CASE("diagram: the messages of the past do not depend on whether summaries 
         add(SceneOf(screen));
         return arrows;
     };
-    CHECK(arrows_with({.max_summaries = 0, .protected_summary_pages = 1}) == arrows_with({}));
+    CHECK(arrows_with({.max_digests = 0, .protected_digest_blocks = 1}) == arrows_with({}));
 }
 
 }  // namespace render::views::diagram_test
