@@ -40,7 +40,7 @@ struct WindowPlace {
 [[nodiscard]] Area AreaOf(GLFWwindow* window);
 
 [[nodiscard]] bool HasSeveralMonitors();
-// Returns a name by which `MonitorNamed` finds it again in a later session, such as "HDMI-1".
+// Returns a name by which `MonitorNamed` finds it again after a later launch, such as "HDMI-1".
 [[nodiscard]] std::string MonitorName(GLFWmonitor* monitor);
 
 // The following return null if there is no such monitor.

@@ -236,7 +236,7 @@ bool IsMinimized(GLFWwindow* window) {
 // Puts the main window, and the projector's if it is open, on their monitors.
 class WindowPlacer {
   public:
-    // `has_given_size`: the command line has set a size, which is only for this session.
+    // `has_given_size`: the command line has set a size, which is only for this launch.
     WindowPlacer(GLFWwindow* main_window, views::UiState& ui, bool has_given_size)
         : main_window_(main_window), ui_(ui), has_given_size_(has_given_size) {
         if (IsWayland() && ui.is_window_maximized && !has_given_size)
@@ -271,7 +271,7 @@ class WindowPlacer {
         is_full_for_notes_ = false;
     }
 
-    // Keeps the main window's size for the next session, unless it is full screen or minimized.
+    // Keeps the main window's size for the next launch, unless it is full screen or minimized.
     void RememberSize() {
         if (has_given_size_ || glfwGetWindowMonitor(main_window_) != nullptr ||
             IsMinimized(main_window_))
@@ -422,7 +422,7 @@ class ProjectorWindow {
         if (glfwWindowShouldClose(window_) == GLFW_TRUE || is_unplugged)
             return End(_("The projector's window has closed. Press {key} to open it again."));
         if (glfwWindowShouldClose(main_window_) == GLFW_FALSE) return;
-        // The main window has the session's input, so it takes the other one's place.
+        // The main window has the user's input, so it takes the other one's place.
         glfwSetWindowShouldClose(main_window_, GLFW_FALSE);
         End({});
         if (monitor != nullptr) placer.Fill(monitor);
@@ -531,7 +531,7 @@ class ScriptReloader {
     // A reload would take the place of whatever is being loaded, and change what a dialog or a tool
     // is about.
     [[nodiscard]] bool CanReloadNow() const {
-        return workspace_.pending_jobs() == nullptr && ui_.page == views::Page::kSession &&
+        return workspace_.pending_jobs() == nullptr && ui_.page == views::Page::kRun &&
                (ui_.dialogs.empty() || ui_.top_dialog() == views::Dialog::kAllSlides);
     }
 

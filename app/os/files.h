@@ -41,7 +41,7 @@ class UniqueFd {
 
 // ---- Whole files ----
 
-// The input size limit (64 MiB): larger than any session, small enough to hold in memory. Anything
+// The input size limit (64 MiB): larger than any run, small enough to hold in memory. Anything
 // larger is another kind of file or an endless device.
 constexpr std::size_t kInputBytesMax = std::size_t{64} << 20U;
 

@@ -41,7 +41,7 @@ struct Dispatcher {
     const Platform& platform;
     bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
 
-    void operator()(const views::SessionIntent& intent) const {
+    void operator()(const views::WorkspaceIntent& intent) const {
         if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
             return RequestQuit(workspace, ui);
         if (PassesTitleSlide(intent)) return;
@@ -64,7 +64,7 @@ struct Dispatcher {
         if ((std::holds_alternative<views::ResumeRun>(intent) ||
              std::holds_alternative<views::OpenSandbox>(intent)) &&
             FollowOpenRuns(workspace, ui))
-            ui.Open(views::Page::kSession);
+            ui.Open(views::Page::kRun);
     }
     void operator()(const views::AnalysisIntent& intent) const {
         workspace.analyses().Apply(intent);
@@ -93,7 +93,7 @@ struct Dispatcher {
 
     // Shows or hides the title slide, which is not a page of the script. Returns whether that is
     // all that `intent` does.
-    [[nodiscard]] bool PassesTitleSlide(const views::SessionIntent& intent) const {
+    [[nodiscard]] bool PassesTitleSlide(const views::WorkspaceIntent& intent) const {
         using Kind = views::PageRequest::Kind;
         if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
             ui.shows_title_slide = jump->number == 0;

@@ -53,7 +53,7 @@ bool OpensInPresentMode(const session::LoadedScript& script) {
 void ResetForScript(Workspace& workspace, views::UiState& ui) {
     const Run& run = workspace.saved_run();
     // The first script was opened by default, and the selection is then the caller's.
-    if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
+    if (std::exchange(ui.preferences_script_id, workspace.script_id()) != 0) {
         ui.picture.selected_target = {};
         ui.why_event_id.reset();
         ui.Close(views::Dialog::kBrowse);
@@ -78,10 +78,10 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
     const bool is_presented = OpensInPresentMode(script);
     ui.shows_title_slide = is_presented && !ui.is_screenshot;
     if (ui.slide) return;
-    if (is_presented && ui.page == views::Page::kSession) ui.in_present_mode = true;
+    if (is_presented && ui.page == views::Page::kRun) ui.in_present_mode = true;
     // Below a tool, as after a reload of the web app, the presentation waits for the return.
     for (views::Origin& origin : ui.origins) {
-        if (is_presented && origin.run_id == ui.run_id && origin.page == views::Page::kSession)
+        if (is_presented && origin.run_id == ui.run_id && origin.page == views::Page::kRun)
             origin.in_present_mode = true;
     }
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
@@ -108,7 +108,7 @@ void FollowSideRun(Workspace& workspace, views::UiState& ui) {
 
 void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     const bool has_returned = FollowOpenRuns(workspace, ui);
-    if (const std::size_t previous_id = ui.preferences_session_id;
+    if (const std::size_t previous_id = ui.preferences_script_id;
         previous_id != workspace.script_id()) {
         ResetForScript(workspace, ui);
         // An author who saves the file stays in the same mode and tab.

@@ -20,9 +20,9 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
               const Platform& platform, raft::sim::Micros elapsed) {
     // Once time passes, the cluster forgets which fields its `given` commands have omitted.
     const auto& lines = workspace.saved_run().script().script.lines;
-    const bool opens_table = ui.preferences_session_id < workspace.script_id() && !lines.empty() &&
+    const bool opens_table = ui.preferences_script_id < workspace.script_id() && !lines.empty() &&
                              lines.back().command.Is<raft::sim::AskReconstruct>();
-    const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
+    const bool is_covered = ui.page != views::Page::kRun || ui.is_screen_blank;
     Run& visible = workspace.run();
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();

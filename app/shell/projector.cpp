@@ -39,7 +39,7 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
 
 // While the lecturer uses any other page, the class sees the run behind it.
 bool IsPageProjected(views::UiState& ui) {
-    return ui.page == views::Page::kSession || views::ShowsLargeAnswer(ui);
+    return ui.page == views::Page::kRun || views::ShowsLargeAnswer(ui);
 }
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If
@@ -84,7 +84,7 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.script_view_state =
         is_same_document ? std::move(own.script_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
-    if (!IsPageProjected(lecturer_ui)) ui_.page = views::Page::kSession;
+    if (!IsPageProjected(lecturer_ui)) ui_.page = views::Page::kRun;
     views::CopyRulesPageState(lecturer_ui, ui_);
     std::erase_if(ui_.dialogs, [](views::Dialog open) { return open != views::Dialog::kQrCode; });
     ui_.picture.menu_target = ui_.picture.hovered_target = {};

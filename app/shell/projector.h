@@ -1,7 +1,7 @@
 // Presents on two screens: the presenter view in the main window, and the slide in a second one.
 //
-// There is one session, and only the main window takes input. The projector's window is a second
-// Dear ImGui context that only draws the session, at its own resolution.
+// There is one run, and only the main window takes input. The projector's window is a second
+// Dear ImGui context that only draws the run, at its own resolution.
 #pragma once
 
 #include <cstddef>

@@ -124,7 +124,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .title = run.script().title,
         .script_path_or_id = run.script().path_or_id,
         .is_modified = document.modified(),
-        .is_restored_session = document.was_resumed(),
+        .was_resumed = document.was_resumed(),
         .script_error =
             document.script_problem() ? document.script_problem()->message : raft::LocalizedText(),
         .playing = run.playing(),

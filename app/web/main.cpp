@@ -45,7 +45,7 @@ namespace {
 // The startup parameters from the page's URL and the browser.
 struct LaunchRequest {
     std::string base_url{};         // The URL without its fragment.
-    std::string link{};             // Empty: the last session, or the start page.
+    std::string link{};             // Empty: the last run, or the start page.
     std::string downloaded_path{};  // Path of the script downloaded for a `src` link.
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
     // "embedded" (in a frame), "revisit" (see `LinkContext::is_revisit`).
@@ -80,7 +80,7 @@ struct WebApp {
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
         if (const auto link = app::session::ParseLink(request.link);
-            link.ok() && link.value().opened_page.value_or(Page::kSession) != Page::kSession)
+            link.ok() && link.value().opened_page.value_or(Page::kRun) != Page::kRun)
             ui.Open(Page::kStart);
     }
     void Begin();
@@ -89,7 +89,7 @@ struct WebApp {
     [[nodiscard]] render::views::UiState Remembered();
     void OpenLink(const std::string& link, bool is_revisit);
 
-    // Replaces the UI state and the session with those of a <raftarium-view>. `suspended_state` is
+    // Replaces the UI state and the run with those of a <raftarium-view>. `suspended_state` is
     // the result of `SuspendView` for the same link, or empty.
     void OpenView(const std::string& address, const std::string& suspended_state);
     // Returns all that `OpenView` needs to resume the view in another instance of the program.
@@ -293,7 +293,7 @@ void WebApp::Begin() {
     const auto link = app::session::ParseLink(launch.link);
     const bool is_resumed = (workspace.run().script().is_resumed || workspace.load_failure()) &&
                             link.ok() &&
-                            link.value().opened_page.value_or(Page::kSession) == Page::kSession;
+                            link.value().opened_page.value_or(Page::kRun) == Page::kRun;
     if (!launch.link.empty() && !is_resumed) OpenLink(launch.link, launch.Has("revisit"));
     app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
@@ -487,7 +487,7 @@ EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int mod
     const ImGuiKey imgui_key = KeyOf(key, code);
     // Away from a presentation, F5 reloads the page as usual.
     if (imgui_key == ImGuiKey_F5 && !web_app->ui.in_present_mode &&
-        (web_app->ui.page != Page::kSession ||
+        (web_app->ui.page != Page::kRun ||
          web_app->workspace.saved_run().script().kind != raft::course::RunKind::kLecture))
         return false;
     // The state editor takes a pasted table and Ctrl+Enter even outside its fields.
@@ -551,12 +551,12 @@ EMSCRIPTEN_KEEPALIVE bool has_overlay() {
     const app::session::LessonPlayer& lesson = web_app->workspace.run().lesson();
     const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().page == Page::kRules;
     return ui.page > Page::kRules || !ui.dialogs.empty() || ShowsPopup() ||
-           (ui.page == Page::kSession && lesson.has_origin() && !is_run_of_rules);
+           (ui.page == Page::kRun && lesson.has_origin() && !is_run_of_rules);
 }
 // Whether what is on screen was opened on top of something else, to which Escape returns.
 EMSCRIPTEN_KEEPALIVE bool has_origin() {
     const Page page = web_app->ui.page;
-    return page == Page::kSession ? web_app->workspace.origin() != nullptr : page != Page::kStart;
+    return page == Page::kRun ? web_app->workspace.origin() != nullptr : page != Page::kStart;
 }
 // Closes the topmost of all these.
 EMSCRIPTEN_KEEPALIVE void close_top() {
@@ -734,7 +734,7 @@ EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
 // Takes a clicker's step. Returns false if the view has no further step in that direction.
 EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     web_app->ui.is_screen_blank = false;
-    if (web_app->ui.page != Page::kSession) return false;
+    if (web_app->ui.page != Page::kRun) return false;
     web_app->ui.toast_text.clear();
     web_app->ui.picture.selected_target = {};
     // Discard the time since the last frame, which would cut the animation short.
@@ -750,7 +750,7 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
 EMSCRIPTEN_KEEPALIVE bool needs_keys() {
     const render::views::UiState& ui = web_app->ui;
     return ImGui::GetIO().WantTextInput || ui.picture.menu_popup_opened || ui.pointer_zoom > 1 ||
-           !ui.dialogs.empty() || (ui.page != Page::kSession && ui.page != Page::kStart);
+           !ui.dialogs.empty() || (ui.page != Page::kRun && ui.page != Page::kStart);
 }
 
 // Opens a file that JavaScript has written to the virtual file system.

@@ -533,7 +533,7 @@ std::vector<ActionSpec> AppearanceActions() {
 // ---- Application ----
 
 void GoToSandbox(const View& view) {
-    view.ui.Open(Page::kSession);
+    view.ui.Open(Page::kRun);
     view.PostIntent(OpenSandbox{});
 }
 
@@ -545,7 +545,7 @@ std::vector<ActionSpec> ProgramActions() {
     ActionSpec legend = DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."),
                                      {}, Dialog::kLegend, Action::kLegend);
     legend.disabled_reason = [](const View& view) {
-        return Unless(view.ui.page == Page::kSession, _("Not available on this page."));
+        return Unless(view.ui.page == Page::kRun, _("Not available on this page."));
     };
     return {
         WithId(Action::kSandbox,
@@ -684,8 +684,8 @@ void Perform(const View& view, const ActionSpec& spec) {
     if (!reason.empty()) return;
     // These groups act on the cluster or its panels, which a page would hide.
     if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
-        view.ui.page != Page::kSession)
-        view.ui.Open(Page::kSession);
+        view.ui.page != Page::kRun)
+        view.ui.Open(Page::kRun);
     spec.handler(view);
 }
 
@@ -798,7 +798,7 @@ void HandleEscape(const View& view) {
     if (IsJobActive(view)) return view.PostIntent(CancelJob{});
     // The run behind a new user's start page is nothing that they have chosen.
     const bool has_own_run =
-        view.ViewState<RunVisibility>().was_shown || view.app_state.is_restored_session;
+        view.ViewState<RunVisibility>().was_shown || view.app_state.was_resumed;
     if (ui.page == Page::kStart && ui.dialogs.empty() && !has_own_run) return;
     // A text field has used Escape, or `DrawScreen` has closed its page.
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
@@ -850,7 +850,7 @@ bool IsJobActive(const View& view) {
 
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
-           view.ui.page != Page::kSession || !view.ui.dialogs.empty();
+           view.ui.page != Page::kRun || !view.ui.dialogs.empty();
 }
 
 // The slide number that is being typed. It counts while the toast still shows `prompt`.
@@ -950,7 +950,7 @@ static bool HandleNarrationKeys(const View& view) {
 }
 
 void HandleKeys(const View& view) {
-    if (view.ui.page == Page::kSession) view.ViewState<RunVisibility>().was_shown = true;
+    if (view.ui.page == Page::kRun) view.ViewState<RunVisibility>().was_shown = true;
     if (view.ui.top_dialog() == Dialog::kConfirmation) {
         if (EscapePressed()) view.ui.CloseTop();
         return;

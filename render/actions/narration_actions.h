@@ -23,7 +23,7 @@ void ReturnToOrigin(const View& view);
 // The page from which a lecture was last opened or resumed.
 struct LectureOrigin {
     std::string path_or_id{};
-    Page page = Page::kSession;
+    Page page = Page::kRun;
 };
 // Ends Present mode. A lecture that was opened from a page returns there, and can be resumed.
 void LeavePresentMode(const View& view);

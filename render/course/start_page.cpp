@@ -41,7 +41,7 @@ void OpenAndClose(const View& view, const OpenScenario& request) {
     if (!request.is_on_top) view.ViewState<LectureOrigin>() = {request.path, view.ui.page};
     // For a run on top, the page stays, so that it is the one to return to.
     if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
-    view.ui.Open(request.is_on_top ? view.ui.page : Page::kSession);
+    view.ui.Open(request.is_on_top ? view.ui.page : Page::kRun);
 }
 
 // Returns whether a lesson was finished, or a scenario opened.
@@ -134,7 +134,7 @@ void OpenResult(const View& view, const SearchResult& result) {
         Perform(view, *result.action);
     }
     if (result.kind == Kind::kCommand) {
-        view.ui.Open(Page::kSession);
+        view.ui.Open(Page::kRun);
         view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});
     }
 }
@@ -345,7 +345,7 @@ void DescribeRecentItem(Form& form, const RecentItem& item) {
                    .id = std::to_string(item.autosave_id)}))
         return;
     view.PostIntent(ResumeRun{item.autosave_id});
-    view.ui.Open(Page::kSession);
+    view.ui.Open(Page::kRun);
     view.ui.in_present_mode = false;
 }
 
@@ -397,7 +397,7 @@ CourseStep NextCourseStep(const View& view) {
 struct StartPage {
     std::string query{};
     bool lists_lectures = false;
-    UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the session's.
+    UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the run's.
 };
 
 void TakeCourseStep(const View& view) {
@@ -406,7 +406,7 @@ void TakeCourseStep(const View& view) {
     if (step.lesson != nullptr && (view.app_state.script_path_or_id != step.lesson->id ||
                                    step.page > view.app_state.narration.page))
         view.PostIntent(OpenScenario{step.lesson->id});
-    view.ui.Open(Page::kSession);
+    view.ui.Open(Page::kRun);
 }
 
 void DescribeTopic(Form& form, const Topic& topic) {
@@ -434,7 +434,7 @@ void DescribeIntroduction(Form& form) {
     const auto lectures = std::ranges::find(app_state.topics, 'L', &Topic::code_letter);
     if (lists_lectures && lectures != app_state.topics.end()) DescribeTopic(form, *lectures);
     const bool is_lecture = app_state.narration.kind == RunKind::kLecture && !app_state.is_example;
-    const bool has_work = app_state.is_restored_session || app_state.is_modified || is_lecture ||
+    const bool has_work = app_state.was_resumed || app_state.is_modified || is_lecture ||
                           app_state.narration.page > 1;
     // A counterexample is a tool's result, and not the user's work, but may lead back to a lecture.
     const bool is_only_result = app_state.narration.kind == RunKind::kCounterexample &&
@@ -449,7 +449,7 @@ void DescribeIntroduction(Form& form) {
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
         view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Page::kStart};
-        view.ui.Open(Page::kSession);
+        view.ui.Open(Page::kRun);
         // The panels would give the answer to a slide's question away.
         if (is_lecture && !app_state.narration.has_left_page()) view.ui.in_present_mode = true;
     }

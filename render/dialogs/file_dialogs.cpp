@@ -120,7 +120,7 @@ void DescribeOpenDialog(Form& form) {
     const std::string path = browser.path(view);
     view.PostIntent(OpenScenario{files::is_regular_file(path, error) ? path : browser.typed_path});
     if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
-    view.ui.Open(Page::kSession);
+    view.ui.Open(Page::kRun);
 }
 
 // Asks for the folder and the name of a file to write. Returns true once they are confirmed.

@@ -312,7 +312,7 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
                   (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top)
             : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
                   row.action->group == ActionGroup::kAppearance;
-    ui.Open(keeps_page ? ui.page : Page::kSession);
+    ui.Open(keeps_page ? ui.page : Page::kRun);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";
     if (const auto* command_text = row.intent->As<RunCommandText>()) text = command_text->text;

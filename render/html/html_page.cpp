@@ -24,7 +24,7 @@ struct HtmlPageState {
     float seconds_since_text_view = 0;
     float seconds_since_events = 0;
     float scrubber_fraction = 1;  // In the last frame in which it was rewound.
-    std::size_t session_id = 0;
+    std::size_t script_id = 0;
     raft::sim::EventId last_announced_event = 0;
     bool was_task = false;
     bool has_input = false;  // A control other than the scrubber was operated in this frame.
@@ -49,8 +49,8 @@ bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
 HtmlLayout LayoutOfPage(const View& view) {
     const Page page = view.ui.page;
     if (page == Page::kStart) return HtmlLayout::kStart;
-    if (page == Page::kSession && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
-    if (page == Page::kSession)
+    if (page == Page::kRun && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
+    if (page == Page::kRun)
         return view.InLesson() && !view.OnSlide() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
     // The other tools have pictures or a table that take the pointer and the keys.
     const bool has_only_forms = page == Page::kMockExam || page == Page::kRules ||
@@ -59,13 +59,13 @@ HtmlLayout LayoutOfPage(const View& view) {
 }
 
 bool IsAdvancing(const View& view) {
-    return view.ui.page == Page::kSession &&
+    return view.ui.page == Page::kRun &&
            view.app_state.narration.state == Narration::State::kAnimating;
 }
 
 // Returns whether events happen that no page describes.
 bool ReportsEvents(const View& view) {
-    return view.ui.page == Page::kSession && !IsOwnRun(view) &&
+    return view.ui.page == Page::kRun && !IsOwnRun(view) &&
            (!view.InLesson() || view.StudentHasControl());
 }
 
@@ -103,12 +103,12 @@ void AnnounceEvents(const View& view) {
     auto& state = view.ViewState<HtmlPageState>();
     RecentEvents& recent_events = view.app_state.recent_events;
     state.seconds_since_events += ImGui::GetIO().DeltaTime;
-    const bool is_same_session = std::exchange(state.session_id, view.ui.preferences_session_id) ==
-                                 view.ui.preferences_session_id;
+    const bool is_same_script = std::exchange(state.script_id, view.ui.preferences_script_id) ==
+                                view.ui.preferences_script_id;
     // Earlier pages describe the events that lead up to a task, but none describes its last ones.
     const bool is_task = view.app_state.narration.state == Narration::State::kTask;
     const bool was_task = std::exchange(state.was_task, is_task);
-    const bool has_news = is_same_session && (was_task || (ReportsEvents(view) && !is_task)) &&
+    const bool has_news = is_same_script && (was_task || (ReportsEvents(view) && !is_task)) &&
                           recent_events.last_event_id() > state.last_announced_event;
     if (has_news && is_task == was_task && view.app_state.playing &&
         state.seconds_since_events < kEventIntervalSeconds)
@@ -140,7 +140,7 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
-    if (ui.page != Page::kSession) return;
+    if (ui.page != Page::kRun) return;
     if (IsJobActive(view)) return WriteJobDialog(view, html);
     const Narration& narration = view.app_state.narration;
     if (!view.InLesson()) {
@@ -173,7 +173,7 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     constexpr float kIntervalSeconds = 0.5F;
     auto& state = view.ViewState<HtmlPageState>();
     state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
-    const bool is_session = view.ui.page == Page::kSession;
+    const bool is_session = view.ui.page == Page::kRun;
     // Nobody can read a table that changes in every frame.
     const float fraction = view.app_state.scrubber.fraction;
     const bool is_scrubbed = view.app_state.scrubber.is_rewound &&

@@ -137,7 +137,7 @@ class ModelCheckerPage {
             view_.ui.CloseTop();
         }
         if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
-        view_.ui.Open(Page::kSession);
+        view_.ui.Open(Page::kRun);
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(PageRequest{PageRequest::Kind::kBeginSideRun});
         std::string branch_name = "found";

@@ -424,7 +424,7 @@ void UseRulesInSandbox(const View& view) {
     const std::size_t size = view.cluster.servers().size();
     const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
     if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
-        view.ui.Open(Page::kSession);
+        view.ui.Open(Page::kRun);
         // The old ones go first, since a new one may be an alternative to them.
         for (const raft::Bug bug : old_bugs.List()) {
             if (!bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, false});

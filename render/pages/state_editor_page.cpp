@@ -989,7 +989,7 @@ void OpenPendingTableExport(const View& view) {
 void DrawStateEditor(const View& view, const Rect& area) {
     if (view.ui.page == Page::kDiskEditor &&
         view.ui.edited_disk_slot >= view.cluster.servers().size())
-        return view.ui.Open(Page::kSession);
+        return view.ui.Open(Page::kRun);
     StateEditorPage(view).Draw(area);
 }
 

@@ -44,7 +44,7 @@ namespace {
 // ---- The top bar ----
 
 bool ShowsLesson(const View& view) {
-    return view.ui.page == Page::kSession && view.InLesson();
+    return view.ui.page == Page::kRun && view.InLesson();
 }
 
 MsgId PlayLabel(const View& view) {
@@ -213,7 +213,7 @@ const ProtocolLabel& CurrentProtocolLabel(const View& view) {
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
     // In a lesson, they would give answers away.
-    const bool shows_run = view.ui.page == Page::kSession && !view.InLesson();
+    const bool shows_run = view.ui.page == Page::kRun && !view.InLesson();
     if (shows_run) pills.push_back(SafetyPill(view));
     if (!view.app_state.script_error.empty() && shows_run) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
@@ -263,7 +263,7 @@ MsgId ToolTitle(Page page) {
             return _("State editor");
         case Page::kDiskEditor:
             return _("Edit persistent state");
-        case Page::kSession:
+        case Page::kRun:
         case Page::kStart:
         case Page::kScenarios:
             break;
@@ -276,7 +276,7 @@ Action CurrentSection(const View& view) {
     const Page page = view.ui.page;
     const RunKind kind = view.app_state.narration.kind;
     if (page == Page::kScenarios) return Action::kScenarios;
-    if (page != Page::kSession) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
+    if (page != Page::kRun) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
     if (kind == RunKind::kCounterexample) return Action::kTools;
     if (RecordsAnswers(kind) || kind == RunKind::kLecture) return Action::kCourse;
     return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
@@ -334,7 +334,7 @@ TopBarContent TopBarContentOf(const View& view) {
     if (ShowsLesson(view)) {
         bar.page = narration.is_scene ? narration.lesson_page : narration.page;
         bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
-    } else if (ui.page == Page::kSession) {
+    } else if (ui.page == Page::kRun) {
         bar.buttons = {{"###present", kPresent, kMedium}, {"###share", kShare, kWide}};
     }
     bar.buttons.push_back(
@@ -369,7 +369,7 @@ class TopBar {
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
-            if (view_.ui.page == Page::kSession) DrawPresenterControls(shows_navigation);
+            if (view_.ui.page == Page::kRun) DrawPresenterControls(shows_navigation);
         } else {
             DrawHome(view_.shows_controls &&
                      (Has(BarWidth::kWide) || view_.ui.page == Page::kStart));
@@ -679,7 +679,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
         const ActionSpec& spec = SpecOf(action);
         const bool needs_run = spec.group < ActionGroup::kAppearance ||
                                (action == kShare && view.ui.recording_state != Recording::kOn);
-        return (needs_run && view.ui.page != Page::kSession) || !DisabledReason(view, spec).empty();
+        return (needs_run && view.ui.page != Page::kRun) || !DisabledReason(view, spec).empty();
     };
     for (TopMenuGroup& group : groups) std::erase_if(group.actions, is_useless);
     std::erase_if(groups, [](const TopMenuGroup& group) { return group.actions.empty(); });
@@ -853,7 +853,7 @@ class PlaybackRow {
 
 std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
-    if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
+    if (view.ui.page != Page::kRun) return view.Say(ToolTitle(view.ui.page));
     if (view.ui.slide && !view.ui.slide->title.empty()) return view.ui.slide->title;
     if (!narration.slide.title.empty()) {
         std::string title = view.translator.Say(narration.slide.title);
@@ -893,7 +893,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
                  const std::function<void()>& write_extra) {
     TopBarContent bar = TopBarContentOf(view);
     // As in the drawn bar, a tool in Present mode has only its title and the way back.
-    if (view.ui.in_present_mode && bar.has_return_button && view.ui.page != Page::kSession) {
+    if (view.ui.in_present_mode && bar.has_return_button && view.ui.page != Page::kRun) {
         bar.tabs.clear();
         bar.buttons.clear();
     }

@@ -101,7 +101,7 @@ void DrawAnswer(const View& view, const raft::explain::WhyNotResult& analysis, c
 void FollowWhyNot(const View& view) {
     auto& state = view.ScriptViewState<WhyNotState>();
     const auto& narrated_goal = view.app_state.narration.why_not_goal;
-    // Discard a question that belongs to another session.
+    // Discard a question that belongs to another run.
     if ((!state.initialized && !view.ui.is_screenshot) || state.narrated_goal != narrated_goal)
         view.ui.why_not_goal = narrated_goal;
     if (view.InLesson()) view.ui.why_not_goal.reset();

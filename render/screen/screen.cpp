@@ -468,7 +468,7 @@ DrawView PageFunctionOf(Page page) {
         case Page::kStateEditor:
         case Page::kDiskEditor:
             return DrawStateEditor;
-        case Page::kSession:
+        case Page::kRun:
             break;
     }
     RAFT_CHECK(false);
@@ -504,7 +504,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
 // Returns the panel for the toast, if one that does not show the cluster has room for it.
 std::optional<Rect> ToastPanel(const View& view) {
     const UiState& ui = view.ui;
-    if (ui.page != Page::kSession || view.OnSlide() || ui.slide) return std::nullopt;
+    if (ui.page != Page::kRun || view.OnSlide() || ui.slide) return std::nullopt;
     if (view.InLesson()) {
         const auto layout = LayOutLargeText(view);
         return layout ? std::optional(layout->text) : std::nullopt;
@@ -637,7 +637,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     // The start page's cluster has a menu of its own, which takes the keys even as it closes.
     const bool is_in_demo_menu = ui.page == Page::kStart && ui.dialogs.empty() &&
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
-    const bool shows_run = ui.page == Page::kSession;
+    const bool shows_run = ui.page == Page::kRun;
     shows_run ? DrawMenu(context) : DrawPage(context, size);
     const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);

@@ -97,7 +97,7 @@ struct AppState {
     // happened.
     raft::sim::History& history;
     RecentEvents& recent_events;
-    // Those of `history`, if the session keeps them; otherwise null. Views use `MilestonesOf`.
+    // Those of `history`, if the run keeps them; otherwise null. Views use `MilestonesOf`.
     raft::explain::BranchMilestones* milestones = nullptr;
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
@@ -150,7 +150,7 @@ struct AppState {
     const FigureSettings* figure_settings = nullptr;
     std::vector<const raft::sim::Annotation*> annotations{};  // Its notes for this position.
     bool is_modified = false;          // The user has issued a command since it was opened.
-    bool is_restored_session = false;  // It was opened where the user had left it.
+    bool was_resumed = false;          // It was opened where the user had left it.
     raft::LocalizedText save_error{};  // Why saving currently fails; empty if it works.
     // The mistake for which the latest version of the script's file is not on screen, if any.
     raft::LocalizedText file_mistake{};
@@ -197,7 +197,7 @@ struct AppState {
     // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};
     std::span<const Topic> topics{};
-    // The start page's live cluster, which is independent of the session. Null if there is none.
+    // The start page's live cluster, which is independent of the run. Null if there is none.
     const AppState* start_page_demo = nullptr;
 };
 

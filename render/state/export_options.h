@@ -62,7 +62,7 @@ inline constexpr FigureMark kFigureMarks[] = {
 // What a figure shows, and how large it is.
 struct FigureOptions {
     std::vector<ViewKind> views{ViewKind{0}};  // Default: the cluster.
-    // Each view is drawn at each of these times, in order. Empty: at the session's current time.
+    // Each view is drawn at each of these times, in order. Empty: at the run's current time.
     std::vector<TimeSpec> times{};
     // The range of views that have a time axis. Default: from the start of the run to the time
     // drawn; for the sequence diagram, the latest steps that fit.

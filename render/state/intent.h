@@ -57,7 +57,7 @@ constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
     return true;
 }
 
-// ---- Intents for the session (app/session/workspace/workspace_intents.cpp) ----
+// ---- Intents for the workspace (app/session/workspace/workspace_intents.cpp) ----
 
 // Parses and runs one line of the command language.
 struct RunCommandText {
@@ -100,7 +100,7 @@ struct GoToTime {
 };
 
 // Shows the run at `fraction` of the way to a lesson's page, from 0 to 1. Any other intent for the
-// session returns to the page, as 1 does.
+// run returns to the page, as 1 does.
 struct ScrubPage {
     float fraction = 1;
 
@@ -207,7 +207,7 @@ struct WatchRun {
 struct Quit {};
 
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
-using SessionIntent =
+using WorkspaceIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetSpeed, OpenScenario, Restart,
                  OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest, GoToSlide,
@@ -437,7 +437,7 @@ using AppIntent = std::variant<SaveScript, Confirm, SaveExport, CopyFigure, Save
 
 // ---- Any intent ----
 
-using AnyIntent = std::variant<SessionIntent, AnalysisIntent, UiIntent, AppIntent>;
+using AnyIntent = std::variant<WorkspaceIntent, AnalysisIntent, UiIntent, AppIntent>;
 
 // Every intent converts to this type. A struct, so that the variants' special members are compiled
 // only once.
@@ -455,8 +455,8 @@ struct Intent : AnyIntent {
     // Returns the intent if its type is `One`, and otherwise null.
     template <class One>
     [[nodiscard]] const One* As() const {
-        if constexpr (std::is_constructible_v<SessionIntent, One>) {
-            return std::get_if<One>(std::get_if<SessionIntent>(this));
+        if constexpr (std::is_constructible_v<WorkspaceIntent, One>) {
+            return std::get_if<One>(std::get_if<WorkspaceIntent>(this));
         } else if constexpr (std::is_constructible_v<AnalysisIntent, One>) {
             return std::get_if<One>(std::get_if<AnalysisIntent>(this));
         } else if constexpr (std::is_constructible_v<UiIntent, One>) {

@@ -11,7 +11,7 @@ namespace render::views {
 void UiState::Open(Page new_page) {
     dialogs.clear();
     if (new_page == page) return;
-    const bool is_tool = new_page != Page::kSession && new_page != Page::kStart;
+    const bool is_tool = new_page != Page::kRun && new_page != Page::kStart;
     // A tool that is already open below this one is not opened twice.
     const auto first_closed = std::ranges::find_if(origins, [&](const Origin& origin) {
         return origin.run_id == run_id && (!is_tool || origin.page == new_page);
@@ -58,8 +58,8 @@ bool UiState::CloseTop() {
         dialogs.pop_back();
         return true;
     }
-    if (page == Page::kSession) return false;
-    if (!PopOrigin()) page = Page::kSession;
+    if (page == Page::kRun) return false;
+    if (!PopOrigin()) page = Page::kRun;
     return true;
 }
 

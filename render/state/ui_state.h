@@ -36,9 +36,9 @@ enum class Arrangement : std::uint8_t {
 
 // ---- Pages and dialogs ----
 
-// What fills the window. Every page but `kSession` hides the session, whose time then stands still.
+// What fills the window. Every page but `kRun` hides the run, whose time then stands still.
 enum class Page : std::uint8_t {
-    kSession,  // The sandbox, a scenario or a lesson.
+    kRun,  // The sandbox, a scenario or a lesson.
     kStart,
     kMockExam,
     kRules,
@@ -46,7 +46,7 @@ enum class Page : std::uint8_t {
     kModelChecker,
     kExperiments,
     kStateEditor,
-    kDiskEditor  // The state editor, showing the disks of the session's cluster.
+    kDiskEditor  // The state editor, showing the disks of the run's cluster.
 };
 
 // Returns whether `page` is the start page or the mock exam, which have nothing to do with the run.
@@ -104,7 +104,7 @@ struct Definition {
 // What the window showed when a tool's page or another run was opened on top of it.
 struct Origin {
     std::size_t run_id = 0;
-    Page page = Page::kSession;
+    Page page = Page::kRun;
     // These are as in `UiState`.
     ThemeKind theme{};
     ViewKind stage_view{};
@@ -202,7 +202,7 @@ struct UiState {
 
     // ---- Not persisted ----
 
-    Page page = Page::kSession;
+    Page page = Page::kRun;
     std::size_t run_id = 0;         // Of the run on screen, or below the page. Set by the app.
     std::vector<Origin> origins{};  // Where Escape returns to, the nearest last.
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
@@ -220,9 +220,9 @@ struct UiState {
     ViewStateStore view_state{};         // Backs `View::ViewState`.
     ViewStateStore script_view_state{};  // Backs `View::ScriptViewState`; reset for each script.
 
-    // The session whose scenario's UI preferences have been applied, so that they apply only once.
-    std::size_t preferences_session_id = 0;
-    std::size_t recorded_answer_count = 0;  // How many of this session's answers are processed.
+    // The script whose UI preferences have been applied, so that they apply only once.
+    std::size_t preferences_script_id = 0;
+    std::size_t recorded_answer_count = 0;  // How many of this run's answers are processed.
     // The scenario, not the user, set `uses_classroom_names`.
     bool classroom_names_from_scenario = false;
 
@@ -233,8 +233,8 @@ struct UiState {
     bool can_swap_screens = false;     // A window fills one of several screens. Set by the app.
     bool swaps_screens = false;        // A request, which the app carries out and clears.
     std::string slide_monitor_name{};  // Where the last swap has put the slide; empty before one.
-    Vec2 window_size{};                // For the next session, in logical pixels; 0x0: the default.
-    bool is_window_maximized = false;  // For the next session.
+    Vec2 window_size{};                // For the next launch, in logical pixels; 0x0: the default.
+    bool is_window_maximized = false;  // For the next launch.
     float pointer_zoom = 1;            // Magnification around the pointer, which the app applies.
     raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
     bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.

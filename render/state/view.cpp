@@ -145,9 +145,9 @@ Rect AreaBesideCluster(const View& view) {
 
 MsgId ReturnLabel(const View& view) {
     const Narration& narration = view.app_state.narration;
-    const bool leaves_run = view.ui.page == Page::kSession;
+    const bool leaves_run = view.ui.page == Page::kRun;
     const std::vector<Origin>& origins = view.ui.origins;
-    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Page::kSession
+    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Page::kRun
                                                                          : origins.back().page) {
         case Page::kStart:
             return _("Back to the start page");
@@ -164,7 +164,7 @@ MsgId ReturnLabel(const View& view) {
             return _("Back to the model checker");
         case Page::kScenarios:
             return _("Back to the scenarios");
-        case Page::kSession:
+        case Page::kRun:
             break;
     }
     // A tool that was opened from a side run returns to that, and not yet to its page.
@@ -187,12 +187,12 @@ bool NeedsReturnButton(const View& view) {
     const AppState& app_state = view.app_state;
     const Page page = view.ui.page;
     if (!view.shows_controls || page == Page::kStart || page == Page::kScenarios) return false;
-    return page != Page::kSession || (app_state.origin_kind && !app_state.narration.in_side_run &&
-                                      !app_state.narration.is_scene);
+    return page != Page::kRun || (app_state.origin_kind && !app_state.narration.in_side_run &&
+                                  !app_state.narration.is_scene);
 }
 
 void PressReturnButton(const View& view) {
-    if (view.ui.page == Page::kSession) return view.PostIntent(Return{});
+    if (view.ui.page == Page::kRun) return view.PostIntent(Return{});
     view.ui.dialogs.clear();
     view.ui.CloseTop();
 }

@@ -47,7 +47,7 @@ struct Tab {
         session::OpenLink(workspace, ui, link, {.is_for_student = true, .is_revisit = is_revisit});
         Settle();
     }
-    void Do(const views::SessionIntent& intent) {
+    void Do(const views::WorkspaceIntent& intent) {
         workspace.Apply(intent);
         Settle();
     }

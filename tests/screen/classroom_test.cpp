@@ -58,7 +58,7 @@ TEST_CASE("classroom: Page Down on the start page starts the course") {
     Classroom room("leader-crash", 1);
     room.ui.Open(views::Page::kStart);
     room.Press(ImGuiKey_PageDown);
-    CHECK(room.ui.page == views::Page::kSession);
+    CHECK(room.ui.page == views::Page::kRun);
     CHECK(room.workspace.saved_run().narration().lesson_number == "0");
     CHECK(room.workspace.saved_run().narration().page == 1);
 }

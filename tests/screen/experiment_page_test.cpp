@@ -65,7 +65,7 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     fixture.driver.Press(ImGuiKey_Space);
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     CHECK(fixture.workspace.run().narration().page == page);
 }
 
@@ -114,7 +114,7 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     ExperimentFixture fixture;
     fixture.Open("commit-latency fsync 10ms latency 10ms runs 50");
     fixture.Click({85, 350});
-    REQUIRE(fixture.ui.page == views::Page::kSession);
+    REQUIRE(fixture.ui.page == views::Page::kRun);
     fixture.ReadUpToLink();
     CHECK(fixture.workspace.run().narration().text.english().ends_with("50 ms."));
     CHECK(fixture.workspace.run().cluster().now() -

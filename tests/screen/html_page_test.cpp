@@ -106,7 +106,7 @@ TEST_CASE("HTML: texts and attributes are escaped, and consecutive items share a
 TEST_CASE("HTML: every page has the top bar, and no dialog changes the page behind it") {
     using enum views::Dialog;
     using views::Page;
-    for (const Page page : {Page::kSession, Page::kStart, Page::kMockExam}) {
+    for (const Page page : {Page::kRun, Page::kStart, Page::kMockExam}) {
         Reader reader("lesson-01-leader-election");
         reader.ui.Open(page);
         reader.Settle();
@@ -459,7 +459,7 @@ TEST_CASE("HTML: every page has a title, a way back or a tab, and controls of it
         CHECK(Has(html, "<h1"));
         CHECK(Has(html.substr(html.find("class=\"form ")), "<button"));
         reader.Press(page == kScenarios ? "Sandbox" : "Back to the s");
-        CHECK(reader.ui.page == kSession);
+        CHECK(reader.ui.page == kRun);
     }
 }
 

@@ -305,7 +305,7 @@ TEST_CASE("keyboard and touch: from the start page to a lesson, and back from th
         student.Use("###home");
         REQUIRE(student.ui.page == views::Page::kStart);
         student.Use("###lesson");
-        CHECK(student.ui.page == views::Page::kSession);
+        CHECK(student.ui.page == views::Page::kRun);
         CHECK(student.now().page == 1);
         student.ui.Open(views::Page::kMockExam);
         student.Look();

@@ -415,7 +415,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     student.ui.Open(views::Page::kStart);
     student.Wait(0);
     CHECK(Student::Sees("Start the course"));
-    student.ui.Open(views::Page::kSession);
+    student.ui.Open(views::Page::kRun);
     while (student.now().state != State::kEnded) {
         student.workspace.Apply(views::PageRequest{});
         student.Wait(0);

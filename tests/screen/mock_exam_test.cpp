@@ -76,7 +76,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     driver.Click(FindFrameText("Openlesson").value());
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
     CHECK(workspace.run().script().lesson_number == exam.questions[kMistaken].lesson_number);
-    CHECK(ui.page == views::Page::kSession);
+    CHECK(ui.page == views::Page::kRun);
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.
 }
 

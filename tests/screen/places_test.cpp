@@ -61,7 +61,7 @@ class Program {
         }
         workspace->Flush();
     }
-    void Do(const views::SessionIntent& intent) {
+    void Do(const views::WorkspaceIntent& intent) {
         workspace->Apply(intent);
         Settle();
     }
@@ -150,7 +150,7 @@ class Wanderer {
         const Place expected = origins_.back();
         origins_.pop_back();
         // Escape first leaves a Present mode that the origin did not have.
-        if (ui_.page == Page::kSession && ui_.in_present_mode && !expected.is_presented) {
+        if (ui_.page == Page::kRun && ui_.in_present_mode && !expected.is_presented) {
             for (int i = 0; i < 2; ++i) program_.Press(ImGuiKey_Escape);
         }
         program_.Press(ImGuiKey_Escape);
@@ -193,7 +193,7 @@ class Wanderer {
         const Place before = Here();
         if (ui_.page == Page::kRules) {
             program_.PlayCounterexample();
-        } else if (ui_.page == Page::kSession) {
+        } else if (ui_.page == Page::kRun) {
             program_.Search(rng_.Below(3) > 0 ? "Change a rule" : "State editor");
         } else {
             return;
@@ -204,7 +204,7 @@ class Wanderer {
 
     void Act() {
         const raft::course::Narration page = program_.run().narration();
-        if (ui_.page != Page::kSession || page.state == State::kTask) return;
+        if (ui_.page != Page::kRun || page.state == State::kTask) return;
         const Place before = Here();
         const std::string look = LookOf(ui_);
         if (rng_.Below(6) == 0) {
@@ -267,7 +267,7 @@ TEST_CASE("places: Start over is silent, and Recent work has the run, also after
 }
 
 TEST_CASE("places: no sandbox leads back to another") {
-    for (const views::SessionIntent& intent : std::vector<views::SessionIntent>{
+    for (const views::WorkspaceIntent& intent : std::vector<views::WorkspaceIntent>{
              views::OpenSandbox{}, views::ResizeCluster{3}, views::RunCommandText{"cluster 3"}}) {
         Program program;
         program.Do(views::OpenSandbox{});
@@ -380,7 +380,7 @@ TEST_CASE("places: Start over keeps the tab and the pause") {
         Program program;
         program.Do(views::OpenSandbox{});
         program.Do(views::RunCommandText{"run 400ms"});
-        program.Do(plays ? views::SessionIntent(views::Play{}) : views::Pause{});
+        program.Do(plays ? views::WorkspaceIntent(views::Play{}) : views::Pause{});
         program.ui.dock_view = views::ViewById("rules");
         program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
         program.Settle();
@@ -507,11 +507,11 @@ TEST_CASE("places: Escape leaves the start page only for a run that the user has
     views::UiState ui;
     ui.Open(Page::kStart);
     InputDriver driver{workspace, ui};
-    for (const Page expected : {Page::kStart, Page::kSession}) {
+    for (const Page expected : {Page::kStart, Page::kRun}) {
         ui.Open(Page::kStart);
         driver.Press(ImGuiKey_Escape);
         CHECK(ui.page == expected);
-        ui.Open(Page::kSession);
+        ui.Open(Page::kRun);
         driver.DrawFrame(0);
     }
 }
@@ -569,7 +569,7 @@ TEST_CASE("places: the tools, a counterexample and a scenario return to the star
         REQUIRE(program.ui.page == Page::kStart);
     }
     program.Search("Figure 8: replicated is not committed");
-    REQUIRE(program.ui.page == Page::kSession);
+    REQUIRE(program.ui.page == Page::kRun);
     program.Press(ImGuiKey_Escape);
     CHECK(program.ui.page == Page::kStart);
 }

@@ -25,7 +25,7 @@ struct Window {
     explicit Window(render::Vec2 size = {1280, 720}, const std::string& scenario_id = "")
         : driver(workspace, ui, size) {
         workspace.NarrateLaterScripts();
-        Apply(scenario_id.empty() ? views::SessionIntent(views::OpenSandbox{})
+        Apply(scenario_id.empty() ? views::WorkspaceIntent(views::OpenSandbox{})
                                   : views::OpenScenario{scenario_id});
     }
 
@@ -33,7 +33,7 @@ struct Window {
     void Settle() {
         for (int i = 0; i < 6; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
     }
-    void Apply(const views::SessionIntent& intent) {
+    void Apply(const views::WorkspaceIntent& intent) {
         workspace.Apply(intent);
         Settle();
     }

@@ -91,7 +91,7 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     fixture.Type("1 1 4\n1 1\n1\n1 1 4 4\n1\n1 2 2\n1 3\n");
     CHECK(FindFrameText("breaksnoneoftherules"));
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     REQUIRE(fixture.workspace.run().cluster().servers().size() == 7);
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
@@ -191,7 +191,7 @@ TEST_CASE("state editor: bad input is explained, and survives Escape") {
     fixture.Click("1mov2");
     fixture.Type("9");
     fixture.Press(ImGuiKey_Escape);
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     fixture.Open();
     CHECK(FindFrameText("91mov2"));
     fixture.Click("Clear");
@@ -278,7 +278,7 @@ TEST_CASE("state editor: a script that ends in reconstruct opens it, and the his
         "reconstruct\n");
     REQUIRE(fixture.ui.page == views::Page::kStateEditor);
     fixture.Click("Playthehistory");
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     CHECK(fixture.ui.in_present_mode);
     fixture.ui.shows_title_slide = false;
     fixture.Settle();
@@ -302,7 +302,7 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
     CHECK(copied.starts_with("P1: [1 2]\nP2: [1]\nP3: [1]\n\n1. Can this state occur?\nReachable"));
     CHECK(copied.find("P1 wins term 2") != std::string::npos);
     fixture.Click("Playthisrun");
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     fixture.workspace.run().document().FinishScript();
     CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
 }
@@ -379,7 +379,7 @@ TEST_CASE("state editor: it edits only what was changed on the disks, or says wh
     fixture.Type("7");
     CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17]"));
     fixture.Press(ImGuiKey_Enter);
-    CHECK(fixture.ui.page == views::Page::kSession);
+    CHECK(fixture.ui.page == views::Page::kRun);
     CHECK(fixture.LogOf(2) == "1:x=1 7");
     CHECK_FALSE(fixture.workspace.run().cluster().servers()[0].paused());
 }

@@ -1,4 +1,4 @@
-// Turns the options of an export into a session and a user-interface state.
+// Turns the options of an export into a run and a user-interface state.
 
 #include "app/export/figures/export_setup.h"
 

@@ -1,4 +1,4 @@
-// Prepares the session and the user interface that `ExportOptions` describe, for `raftarium render`
+// Prepares the run and the user interface that `ExportOptions` describe, for `raftarium render`
 // and for the export dialog. This code does no file I/O, so the web build uses it too.
 #pragma once
 
@@ -15,7 +15,7 @@ namespace app::exports {
 // Whether to use the slide layout rather than that of the full window.
 [[nodiscard]] bool IsSlide(const views::ExportOptions& options);
 
-// Returns a session at the start of `script`.
+// Returns a run at the start of `script`.
 [[nodiscard]] session::Workspace WorkspaceFor(const views::ExportOptions& options,
                                               session::LoadedScript script);
 // Returns the UI state for the screenshot, figure or video that `options` describes.
@@ -24,7 +24,7 @@ namespace app::exports {
 
 // ---- Exports from the window, whose run and UI state are `window` and `window_ui` ----
 
-// Returns a session at the start of the script that `session::ExportScriptText` generates.
+// Returns a run at the start of the script that `session::ExportScriptText` generates.
 [[nodiscard]] Result<session::Workspace> WorkspaceFor(session::Run& window,
                                                       const views::UiState& window_ui,
                                                       const views::ExportRequest& request);

@@ -55,7 +55,7 @@ struct StepList {
     std::size_t count = 1;
 };
 
-// One step, with a session that has been run up to it.
+// One step, with a run that has been run up to it.
 struct SlideStep {
     std::shared_ptr<session::Run> run{};
     std::size_t first_line = 0;  // Indexes of the script lines since the previous step.

@@ -1,4 +1,4 @@
-// Connects a session to a headless ImGui context and the rasterizer.
+// Connects a run to a headless ImGui context and the rasterizer.
 
 #include "app/export/images/offscreen.h"
 

@@ -38,7 +38,7 @@ class OffscreenRenderer {
     shell::Platform platform_;
 };
 
-// Returns a screenshot of the session in its current state. No time passes.
+// Returns a screenshot of the run in its current state. No time passes.
 [[nodiscard]] Image DrawOffscreen(session::Workspace& workspace, views::UiState& ui,
                                   PixelSize size);
 

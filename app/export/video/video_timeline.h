@@ -1,4 +1,4 @@
-// Decides what each frame of a video shows. It moves a session through time and draws nothing.
+// Decides what each frame of a video shows. It moves a run through time and draws nothing.
 #pragma once
 
 #include <cstddef>
@@ -38,7 +38,7 @@ class VideoTimeline {
     [[nodiscard]] static Result<VideoTimeline> Start(session::Workspace& workspace,
                                                      const VideoOptions& video);
 
-    // Prepares the session and `ui` for the next image. Returns the number of frames for which that
+    // Prepares the run and `ui` for the next image. Returns the number of frames for which that
     // image is shown, or 0 after the last one.
     [[nodiscard]] std::size_t Next(views::UiState& ui);
     // The text of the current image: its caption, or all texts of its page, one per line.

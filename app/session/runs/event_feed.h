@@ -1,4 +1,4 @@
-// Keeps a session's event list in sync with its history, across seeks and branch switches.
+// Keeps a run's event list in sync with its history, across seeks and branch switches.
 #pragma once
 
 #include <cstdint>

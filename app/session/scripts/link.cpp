@@ -80,7 +80,7 @@ bool AssignIfPresent(std::optional<Value> value, To& to) {
 
 // The values of "open=".
 constexpr std::array<std::pair<views::Page, std::string_view>, 3> kLinkedPages{
-    {{views::Page::kSession, "sandbox"},
+    {{views::Page::kRun, "sandbox"},
      {views::Page::kMockExam, "exam"},
      {views::Page::kRules, "rules"}}};
 

@@ -24,7 +24,7 @@ std::string AddressOfSource(std::string_view script_source) {
         return FormatLink({.scenario_id = source});
     if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
-    return FormatLink({.opened_page = views::Page::kSession});
+    return FormatLink({.opened_page = views::Page::kRun});
 }
 
 Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) {
@@ -118,7 +118,7 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
     if (run_id == ui.run_id) return false;
     if (workspace.IsOpen(ui.run_id)) {
         ui.PushOrigin();
-        ui.page = views::Page::kSession;
+        ui.page = views::Page::kRun;
         ui.run_id = run_id;
         return false;
     }

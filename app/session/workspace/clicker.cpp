@@ -88,7 +88,7 @@ bool ClickBack(Workspace& workspace, const ClickerStop& start) {
     const Narration narration = workspace.run().narration();
     if (workspace.run().lesson().is_scene()) {
         workspace.Apply(narration.can_go_back
-                            ? views::SessionIntent(views::PageRequest{Navigation::kBack})
+                            ? views::WorkspaceIntent(views::PageRequest{Navigation::kBack})
                             : views::Return{});
         return true;
     }

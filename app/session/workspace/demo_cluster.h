@@ -9,8 +9,8 @@
 
 namespace app::session {
 
-// A cluster of five servers in a session of its own. It is never saved, and nothing that happens to
-// it affects the user's session. Until the user acts on it, it gives a tour of Raft: an election, a
+// A cluster of five servers in a run of its own. It is never saved, and nothing that happens to
+// it affects the user's run. Until the user acts on it, it gives a tour of Raft: an election, a
 // write, a crash of the leader, and a new leader that has the write.
 class DemoCluster {
   public:

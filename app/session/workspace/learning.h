@@ -1,4 +1,4 @@
-// Tracks a student's progress across sessions, and chooses exercises and lesson pages from it.
+// Tracks a student's progress across launches, and chooses exercises and lesson pages from it.
 #pragma once
 
 #include "app/session/workspace/workspace.h"

@@ -166,8 +166,8 @@ void Workspace::StepJobs(const raft::ShouldYield& should_yield) {
     }
     while (!deferred_intents_.empty() && pending_jobs() == nullptr) {
         // The others stay deferred even if this one begins a side run.
-        std::deque<views::SessionIntent> intents = std::exchange(deferred_intents_, {});
-        for (const views::SessionIntent& intent : intents) Apply(intent);
+        std::deque<views::WorkspaceIntent> intents = std::exchange(deferred_intents_, {});
+        for (const views::WorkspaceIntent& intent : intents) Apply(intent);
     }
 }
 

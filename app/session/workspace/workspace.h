@@ -75,7 +75,7 @@ class Workspace {
     //
     // Undo takes back the last action: in a task by replaying the task without it, and elsewhere
     // with the document's `UndoStack`.
-    void Apply(const views::SessionIntent& intent);
+    void Apply(const views::WorkspaceIntent& intent);
     // What Undo and Redo would affect, as a sentence; empty if nothing.
     [[nodiscard]] raft::LocalizedText undo_text() const { return UndoOrRedoText(false); }
     [[nodiscard]] raft::LocalizedText redo_text() const { return UndoOrRedoText(true); }
@@ -196,7 +196,7 @@ class Workspace {
     std::optional<Opening> opening_{};
     Autosaves autosaves_{};
     Analyses analyses_{};
-    std::deque<views::SessionIntent> deferred_intents_{};
+    std::deque<views::WorkspaceIntent> deferred_intents_{};
     std::optional<DamagedScript> load_failure_{};
     raft::LocalizedText save_error_{};
     bool quit_requested_ = false;

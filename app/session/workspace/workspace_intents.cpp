@@ -27,7 +27,7 @@ raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
     return redo ? steps.redo_text() : steps.undo_text();
 }
 
-// Has one overload for each alternative of `views::SessionIntent`.
+// Has one overload for each alternative of `views::WorkspaceIntent`.
 struct Workspace::IntentHandler {
     using Command = raft::sim::Command;
     using GoTo = raft::sim::GoTo;
@@ -226,11 +226,11 @@ struct Workspace::IntentHandler {
 };
 
 template <class... Types>
-static bool IsOneOf(const views::SessionIntent& intent) {
+static bool IsOneOf(const views::WorkspaceIntent& intent) {
     return (std::holds_alternative<Types>(intent) || ...);
 }
 
-void Workspace::Apply(const views::SessionIntent& intent) {
+void Workspace::Apply(const views::WorkspaceIntent& intent) {
     KeepNewActions();
     run().lesson().FinishStep();
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();

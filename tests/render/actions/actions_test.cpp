@@ -225,7 +225,7 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
          {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu", "History"}) {
         ActionFixture fixture;
         const auto is_open = [&ui = fixture.ui] {
-            return ui.page != Page::kSession || !ui.dialogs.empty();
+            return ui.page != Page::kRun || !ui.dialogs.empty();
         };
         fixture.Run(title);
         fixture.Frame();

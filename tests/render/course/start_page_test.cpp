@@ -66,7 +66,7 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.Press(ImGuiKey_Enter).empty());
-    CHECK(start.ui.page == Page::kSession);
+    CHECK(start.ui.page == Page::kRun);
 }
 
 TEST_CASE("start page: it offers the lessons, the sandbox and the lectures, and folds the rest") {
@@ -95,11 +95,11 @@ TEST_CASE("start page: a restored session is resumed unchanged") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("Resume"));
     start.app_state.title = raft::LocalizedText("My run");
-    start.app_state.is_restored_session = true;
+    start.app_state.was_resumed = true;
     start.Frame();
     CHECK(start.ShowsText("Resume: My run"));
     CHECK(start.ClickRow("resume").empty());
-    CHECK(start.ui.page == Page::kSession);
+    CHECK(start.ui.page == Page::kRun);
 }
 
 TEST_CASE("start page: a finished lesson has nothing to resume") {
@@ -123,7 +123,7 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
     for (int i = 0; i < 6; ++i) start.Press(ImGuiKey_DownArrow);
     CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
-    CHECK(start.ui.page == Page::kSession);
+    CHECK(start.ui.page == Page::kRun);
     start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.ClickRow("first") == Intents{OpenScenario{"first"}});
@@ -234,12 +234,12 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
 
 TEST_CASE("scenario list: scenarios are grouped by topic") {
     StartScreen screen;
-    screen.ui.Open(Page::kSession);
+    screen.ui.Open(Page::kRun);
     screen.ui.Open(Page::kScenarios);
     screen.Frame();
     screen.ClickRow("A");
     CHECK(screen.ClickRow("crash") == Intents{OpenScenario{.path = "crash", .is_on_top = true}});
-    CHECK(screen.ui.page == Page::kSession);
+    CHECK(screen.ui.page == Page::kRun);
 }
 
 }  // namespace render::views::start_page_test

@@ -206,8 +206,8 @@ TEST_CASE("bars: the timeline shows leaders and actions of this branch, and seek
     const Vec2 at = screen.Layout().playback_bar.center();
     const Intents intents = screen.Drag(at, at + Vec2{200, 0});
     REQUIRE(intents.size() >= 2);
-    CHECK(std::get<GoToTime>(std::get<SessionIntent>(intents.front())).at_us <
-          std::get<GoToTime>(std::get<SessionIntent>(intents.back())).at_us);
+    CHECK(std::get<GoToTime>(std::get<WorkspaceIntent>(intents.front())).at_us <
+          std::get<GoToTime>(std::get<WorkspaceIntent>(intents.back())).at_us);
 
     screen.Play("goto 600ms\ntimeout S3\nrun 500ms\n");
     screen.Frame();

@@ -43,7 +43,7 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
     raft::Rng rng(1);
     for (int round = 0; round < 30; ++round) {
         CAPTURE(round);
-        Page page = Page::kSession;
+        Page page = Page::kRun;
         std::vector<Page> pages{page};  // Those that Escape leads through, the nearest last.
         std::vector<Dialog> dialogs;
         for (int step = 0; step < 6; ++step) {
@@ -58,7 +58,7 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
                 // The overview of the slides closes by itself in a run that has none.
                 if (dialog == Dialog::kAllSlides) continue;
                 // Only the session's page has branches to rename.
-                if (dialog == Dialog::kRenameBranch && page != Page::kSession) continue;
+                if (dialog == Dialog::kRenameBranch && page != Page::kRun) continue;
                 ui.Open(dialog);
                 std::erase(dialogs, dialog);
                 dialogs.push_back(dialog);

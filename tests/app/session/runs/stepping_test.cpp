@@ -274,7 +274,7 @@ TEST_CASE("step: another press or an action finishes the animation first") {
     Workspace at_once(ScriptOf(""));
     Workspace animated(ScriptOf(""));
     animated.run().document().SetAnimatesSteps(true);
-    for (const views::SessionIntent& intent : std::vector<views::SessionIntent>{
+    for (const views::WorkspaceIntent& intent : std::vector<views::WorkspaceIntent>{
              views::StepForward{}, views::StepForward{}, views::StepBack{}, views::StepForward{},
              views::RunCommandText{"crash S1"}}) {
         for (Workspace* workspace : {&at_once, &animated}) workspace->Apply(intent);
@@ -304,7 +304,7 @@ TEST_CASE("step: the highlight is the same after Step, Back, a seek, a new branc
                                           std::to_string(seed % 3) + "ms\ntimeout S1\n");
         const StepSize size = seed % 2 == 0 ? StepSize::kRound : StepSize::kInput;
         // Applies `intent`, which must highlight exactly what it changes.
-        const auto advance = [&](const views::SessionIntent& intent) {
+        const auto advance = [&](const views::WorkspaceIntent& intent) {
             std::string before = HighlightedState(workspace.run().cluster());
             workspace.Apply(intent);
             CHECK(BaseOfHighlight(workspace) == before);

@@ -33,7 +33,7 @@ std::vector<std::vector<Choice>> Questions() {
     return questions;
 }
 
-void GoOn(session::Workspace& workspace, const views::SessionIntent& intent) {
+void GoOn(session::Workspace& workspace, const views::WorkspaceIntent& intent) {
     workspace.Apply(intent);
     while (workspace.saved_run().narration().state == State::kAnimating) workspace.Advance(kFrame);
 }

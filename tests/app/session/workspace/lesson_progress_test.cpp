@@ -55,7 +55,7 @@ class Student {
     }
 
     void WriteLesson(const std::string& text) const { folder_.Write("lesson.raft", text); }
-    void Apply(const views::SessionIntent& intent) {
+    void Apply(const views::WorkspaceIntent& intent) {
         shell::Dispatch(intent, *workspace_, ui_, {});
         Follow();
     }
@@ -158,7 +158,7 @@ TEST_CASE("lesson progress: a solved task resumes as solved") {
 }
 
 TEST_CASE("lesson progress: Redo restores the attempt at a task after any rewind") {
-    const std::vector<views::SessionIntent> rewinds{
+    const std::vector<views::WorkspaceIntent> rewinds{
         PageRequest{Navigation::kBack}, PageRequest{Navigation::kRetry},
         PageRequest{Navigation::kShowSolution}, views::RunCommandText{"undo"},
         views::RunCommandText{"back"}};

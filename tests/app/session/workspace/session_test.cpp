@@ -27,7 +27,7 @@ using raft::sim::Micros;
 // Something that the user does after so many tenths of a real second.
 struct Deed {
     int tenth = 0;
-    views::SessionIntent intent{};
+    views::WorkspaceIntent intent{};
 };
 
 const std::vector<Deed>& Deeds() {

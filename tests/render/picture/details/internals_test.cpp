@@ -124,7 +124,7 @@ TEST_CASE("inside: every button's command succeeds") {
             const Intents wanted = screen.ClickButton(button);
             REQUIRE(wanted.size() == 1);
             sim::Cluster cluster = screen.history.cluster();
-            CHECK(cluster.Do(std::get<sim::Command>(std::get<SessionIntent>(wanted[0]))).ok());
+            CHECK(cluster.Do(std::get<sim::Command>(std::get<WorkspaceIntent>(wanted[0]))).ok());
         }
     }
 }
