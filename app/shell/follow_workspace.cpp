@@ -77,7 +77,7 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
         ui.progress.Tick();
     const bool is_presented = OpensInPresentMode(script);
     ui.shows_title_slide = is_presented && !ui.is_screenshot;
-    if (ui.slide) return;
+    if (ui.bare_layout) return;
     if (is_presented && ui.page == views::Page::kRun) ui.in_present_mode = true;
     // Below a tool, as after a reload of the web app, the presentation waits for the return.
     for (views::Origin& origin : ui.origins) {
@@ -97,7 +97,7 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
 void FollowSideRun(Workspace& workspace, views::UiState& ui) {
     const raft::course::Narration narration = workspace.saved_run().narration();
     ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
-    if (!narration.has_left_page() || narration.slide.title.empty() || ui.slide) return;
+    if (!narration.has_left_page() || narration.slide.title.empty() || ui.bare_layout) return;
     if (!std::exchange(ui.shows_all_panels, !ui.in_present_mode) || !ui.in_present_mode) return;
     workspace.Apply(views::Return{});
     FollowOpenRuns(workspace, ui);

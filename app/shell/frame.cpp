@@ -83,7 +83,7 @@ std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& s
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
     return views::VideoCaptionText(
-        {{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
+        {{.theme = theme, .fonts = fonts, .shows_controls = !ui.bare_layout},
          app_state.history.cluster(),
          app_state,
          raft::explain::Translator(ui.language, ui.uses_classroom_names,

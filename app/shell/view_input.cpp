@@ -152,8 +152,9 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
         app_state.latest_milestone = &document.latest_milestone();
         return;
     }
-    if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
-        activity == session::Activity::kInScene || app_state.scrubber.is_rewound || run.playing())
+    if ((ui.bare_layout && !ui.bare_layout->is_interactive) ||
+        activity == session::Activity::kOnPage || activity == session::Activity::kInScene ||
+        app_state.scrubber.is_rewound || run.playing())
         return AddFocusedEvent(run, app_state);
     const Document::ToldStep step = document.StepToTell();
     app_state.step_size = step.size;

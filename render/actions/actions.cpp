@@ -817,8 +817,8 @@ void HandleEscape(const View& view) {
         const char* const request = view.Say(_("Press Esc again to leave Present mode."));
         if (ui.toast_text == request) LeavePresentMode(view);
         ui.toast_text = ui.in_present_mode ? request : "";
-    } else if (IsInteractiveSlide(ui)) {
-        ui.slide.reset();
+    } else if (IsEmbedded(ui)) {
+        ui.bare_layout.reset();
     } else if (!ui.toast_text.empty()) {
         ui.toast_text.clear();
     } else if (ui.picture.selected_target.kind != TargetKind::kNone) {
@@ -918,7 +918,7 @@ static bool HandleNarrationKeys(const View& view) {
         // Only a clicker's key skips the choice of a step, as it skips a task.
         if (narration.asks_for_step && narration.state == State::kQuestion &&
             narration.selected_targets.empty() && !page_down_pressed && !view.ui.in_present_mode &&
-            !view.ui.slide) {
+            !view.ui.bare_layout) {
             view.ui.toast_text = view.Say(_("Answer the question, or choose Skip."));
             return true;
         }

@@ -142,7 +142,7 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
 
 // Whether the screen has the panels, and with them `DrawWaitingChange`.
 bool ShowsWaitingChanges(const View& view) {
-    return !view.InLesson() && !view.ui.slide;
+    return !view.InLesson() && !view.ui.bare_layout;
 }
 
 MsgId WhyNoCrash(const View& view) {

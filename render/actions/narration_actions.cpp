@@ -58,7 +58,7 @@ void AdvanceNarration(const View& view) {
         view.ui.toast_text = view.Say(_("This is the last slide."));
     } else if (narration.state != Narration::State::kEnded || narration.is_scene) {
         view.PostIntent(PageRequest{PageRequest::Kind::kNext});
-    } else if (IsInteractiveSlide(view.ui)) {
+    } else if (IsEmbedded(view.ui)) {
         // A bare view shows one lesson only.
     } else if (narration.chosen_bugs) {
         view.PostIntent(ShowRules{*narration.chosen_bugs});

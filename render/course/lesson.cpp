@@ -33,7 +33,8 @@ using Navigation = PageRequest::Kind;
 
 // Returns whether a class reads the page: it is presented, or was opened from one that is.
 bool IsShownToClass(const View& view) {
-    const bool is_export = !view.shows_controls && (view.ui.slide || !ShowsPresenterView(view.ui));
+    const bool is_export =
+        !view.shows_controls && (view.ui.bare_layout || !ShowsPresenterView(view.ui));
     return !is_export && IsPresenting(view.ui);
 }
 
@@ -493,8 +494,7 @@ void DrawLesson(const View& view, Vec2 screen) {
     }
     if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
     // The page around a bare view has its own title.
-    const float bar_height =
-        IsInteractiveSlide(view.ui) ? 0 : TopBarHeight(screen, view.theme.scale);
+    const float bar_height = IsEmbedded(view.ui) ? 0 : TopBarHeight(screen, view.theme.scale);
     const bool narrow = IsPhoneWidth(screen.x, view.theme.scale);
     // Most pages fit this height, so the illustration rarely moves. A video has no row of buttons.
     const float preferred_height = (!view.shows_controls ? 164.0F
@@ -517,7 +517,7 @@ void DrawLesson(const View& view, Vec2 screen) {
                      : usual_height;
     NarrationStrip strip(view, {{0, screen.y - height}, screen}, max_height);
     Rect illustration_area{{0, bar_height}, {screen.x, strip.bounds().min.y - gap}};
-    if (view.ui.slide) {
+    if (view.ui.bare_layout) {
         // A video player's controls would cover text at the bottom.
         strip.MoveTo(bar_height);
         illustration_area = {{0, strip.bounds().max.y}, screen};
@@ -527,7 +527,7 @@ void DrawLesson(const View& view, Vec2 screen) {
         canvas.FillRect({{0, illustration_area.max.y}, strip.bounds().max}, 0,
                         view.theme.stage_fill);
     DrawIllustration(view, illustration_area,
-                     view.ui.slide ? screen.y : screen.y - usual_height - gap);
+                     view.ui.bare_layout ? screen.y : screen.y - usual_height - gap);
     strip.Draw();
     DrawScrubber(view, strip.bounds());
     // Last, so that Tab reaches the page before the top bar.

@@ -248,8 +248,8 @@ class PageWriter {
                 theme_.alarm, kMinorFontScale);
         // A video plays the way to the next page slowly, with a caption of its own.
         Add(texts,
-            is_advancing && view_.ui.slide ? raft::LocalizedText(VideoCaptionText(view_))
-                                           : narration_.text,
+            is_advancing && view_.ui.bare_layout ? raft::LocalizedText(VideoCaptionText(view_))
+                                                 : narration_.text,
             is_advancing ? theme_.text_muted : theme_.text, 1, FontKind::kRegular);
         if (!narration_.text.empty() && !is_advancing) texts.back().eviction_priority = 1;
         if (!is_advancing) Add(texts, narration_.prompt, theme_.accent);

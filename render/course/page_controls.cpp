@@ -144,7 +144,8 @@ void DrawPageControls(const View& view) {
     // The class needs no way back from a lecture that it has begun with.
     const bool is_visit = NeedsReturnButton(view) && !view.ui.origins.empty() &&
                           view.ui.origins.back().in_present_mode;
-    if ((is_side_run || is_visit) && (view.OnSlide() || view.ui.slide)) DrawReturnButton(view);
+    if ((is_side_run || is_visit) && (view.OnSlide() || view.ui.bare_layout))
+        DrawReturnButton(view);
 }
 
 }  // namespace render::views

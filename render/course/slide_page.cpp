@@ -61,7 +61,8 @@ SlideContent CurrentSlide(const View& view) {
     const AppState& app_state = view.app_state;
     if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
     SlideContent slide = SlideContentOf(app_state.narration, view.translator);
-    if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
+    if (view.ui.bare_layout && view.ui.bare_layout->caption)
+        slide.caption = {*view.ui.bare_layout->caption};
     if (app_state.narration.has_left_page()) {
         slide.caption.clear();  // See `DrawSideRunCaption`.
         slide.awaits_caption = true;
@@ -165,7 +166,7 @@ float SlideControlsHeight(const Theme& theme) {
 
 // A phone, upright or sideways, has one reader and no keys, so it never hides the controls.
 bool IsReadOnPhone(const View& view) {
-    return view.ui.is_touch_input && !IsInteractiveSlide(view.ui) &&
+    return view.ui.is_touch_input && !IsEmbedded(view.ui) &&
            IsPhoneWidth(std::min(WindowSize().x, WindowSize().y), view.theme.scale);
 }
 

@@ -229,7 +229,7 @@ void BeginHtmlPage(const View& view) {
     page.forms.clear();
     page.parts[HtmlPage::kDialog].clear();
     // A recording has only the canvas.
-    if (!page.keeps_drawn_layout && !ui.slide && ui.recording_state == Recording::kOff)
+    if (!page.keeps_drawn_layout && !ui.bare_layout && ui.recording_state == Recording::kOff)
         page.layout = LayoutOfPage(view);
     page.has_dialog = !ui.dialogs.empty() && IsHtmlDialog(ui.dialogs.back(), page.layout);
 }

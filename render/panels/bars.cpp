@@ -323,7 +323,7 @@ TopBarContent TopBarContentOf(const View& view) {
     if (!view.shows_controls) return bar;
     const char* const language =
         raft::explain::kLanguageShort.In(raft::explain::NextLanguage(ui.language));
-    if (ui.slide) {  // An embedded view does not lead elsewhere.
+    if (ui.bare_layout) {  // An embedded view does not lead elsewhere.
         bar.buttons = {{"###language", kLanguage, kAny, language}, {"###settings", kSettings}};
         return bar;
     }
@@ -854,11 +854,12 @@ class PlaybackRow {
 std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.ui.page != Page::kRun) return view.Say(ToolTitle(view.ui.page));
-    if (view.ui.slide && !view.ui.slide->title.empty()) return view.ui.slide->title;
+    if (view.ui.bare_layout && !view.ui.bare_layout->title.empty())
+        return view.ui.bare_layout->title;
     if (!narration.slide.title.empty()) {
         std::string title = view.translator.Say(narration.slide.title);
         // Among the panels, nothing else says that this is a slide of a lecture.
-        if (view.ui.in_present_mode || view.ui.slide || narration.kind != RunKind::kLecture ||
+        if (view.ui.in_present_mode || view.ui.bare_layout || narration.kind != RunKind::kLecture ||
             narration.has_left_page() || view.app_state.is_example)
             return title;
         const auto number = raft::FormatText(

@@ -125,7 +125,7 @@ const std::string& StateCaptionDuringPlay(const View& view) {
 bool TellsEvents(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.figure_panel != nullptr || !view.ui.caption_open) return false;
-    if (view.ui.slide && view.ui.slide->caption) return false;
+    if (view.ui.bare_layout && view.ui.bare_layout->caption) return false;
     if (view.IsQuestionOpen() || narration.task_is_untouched || view.cluster.is_draw_only())
         return false;
     if (view.InLesson() && !view.OnSlide()) {
@@ -193,10 +193,10 @@ std::optional<std::string> OverridingText(const View& view) {
     if (const auto* const action = view.subject.requested_action;
         action != nullptr && view.OnSlide() && narration.text.empty())
         return view.translator.Say(action->prompt);
-    if (view.OnSlide() && !view.ui.slide && !narration.has_left_page())
+    if (view.OnSlide() && !view.ui.bare_layout && !narration.has_left_page())
         return on_page ? view.translator.Say(narration.text) : "";
-    if (const auto& slide = view.ui.slide) {
-        if (slide->caption) return slide->caption;
+    if (const auto& bare_layout = view.ui.bare_layout) {
+        if (bare_layout->caption) return bare_layout->caption;
         for (const auto* text : {&narration.feedback, &narration.prompt, &narration.text}) {
             if (on_page && !text->empty()) return view.translator.Say(*text);
         }
@@ -452,7 +452,7 @@ std::string VideoCaptionText(const View& view, const raft::LocalizedText& step) 
 }
 
 bool CaptionIsError(const View& view) {
-    const Notice* const notice = view.ui.slide ? nullptr : NoticeInCaption(view);
+    const Notice* const notice = view.ui.bare_layout ? nullptr : NoticeInCaption(view);
     return notice != nullptr && notice->tone == Tone::kBad;
 }
 

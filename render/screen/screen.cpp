@@ -43,7 +43,7 @@ Theme ThemeFor(const UiState& ui, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
     const float presentation_scale =
         std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
-    const bool is_projected = ui.in_present_mode || IsInteractiveSlide(ui);
+    const bool is_projected = ui.in_present_mode || IsEmbedded(ui);
     const float scale = ScaleThatFits(ui, window);
     return ThemeWithin(window, ui.theme,
                        is_projected ? std::max(scale, presentation_scale) : scale);
@@ -342,13 +342,14 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
 void DrawSlide(const View& view, Vec2 size) {
     const Theme& theme = view.theme;
     const UiState& ui = view.ui;
-    const std::string& title = ui.slide->title;
+    const std::string& title = ui.bare_layout->title;
     const bool shows_side_panel =
-        !ui.slide->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
+        !ui.bare_layout->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
     // The caption is at the top, because a video player's controls cover the bottom.
     const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
-    const bool records_play = view.InPlay() && ui.caption_open && !ui.slide->caption;
-    const bool tells_steps = (ui.slide->is_interactive || records_play) && !view.ShowsPageText();
+    const bool records_play = view.InPlay() && ui.caption_open && !ui.bare_layout->caption;
+    const bool tells_steps =
+        (ui.bare_layout->is_interactive || records_play) && !view.ShowsPageText();
     const bool has_caption = ui.caption_open || tells_steps;
     ScreenLayout layout =
         LayOutPresentation(size, title_height + (has_caption ? size.y * 0.15F : 0),
@@ -382,7 +383,7 @@ void DrawSlide(const View& view, Vec2 size) {
 }
 
 View WithoutControlsIfBare(View view) {
-    view.shows_controls = view.shows_controls && !IsInteractiveSlide(view.ui);
+    view.shows_controls = view.shows_controls && !IsEmbedded(view.ui);
     view.UpdatePicture();
     return view;
 }
@@ -495,7 +496,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
     DrawAnnotated(view, PictureTheme(view), [&] {
         if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
         if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
-        if (view.ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
+        if (view.ui.bare_layout) return DrawSlide(WithoutControlsIfBare(view), size);
         DrawPanels(view, layout);
     });
     DrawPageControls(view);
@@ -504,7 +505,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
 // Returns the panel for the toast, if one that does not show the cluster has room for it.
 std::optional<Rect> ToastPanel(const View& view) {
     const UiState& ui = view.ui;
-    if (ui.page != Page::kRun || view.OnSlide() || ui.slide) return std::nullopt;
+    if (ui.page != Page::kRun || view.OnSlide() || ui.bare_layout) return std::nullopt;
     if (view.InLesson()) {
         const auto layout = LayOutLargeText(view);
         return layout ? std::optional(layout->text) : std::nullopt;
@@ -567,7 +568,7 @@ void DrawExportedFrame(View view, Vec2 size) {
     BeginScreen(view.theme, size);
     DrawAnnotated(view, PictureTheme(view), [&] {
         if (view.OnSlide()) return DrawSlidePage(view, size);
-        if (view.InLesson() && !view.ui.slide->main_view_only) {
+        if (view.InLesson() && !view.ui.bare_layout->main_view_only) {
             DrawLesson(view, size);
         } else {
             DrawSlide(view, size);
@@ -614,7 +615,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     context.shows_tooltips = shows_tooltips && ui.dialogs.empty() && !IsJobActive(context) &&
                              app_state.damaged_file_error == nullptr;
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
-    if (ui.slide && !ui.slide->is_interactive) {
+    if (ui.bare_layout && !ui.bare_layout->is_interactive) {
         DrawExportedFrame(context, size);
         return intents;
     }
@@ -623,7 +624,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
     // A page has no control that would show the caption again. An export has its own setting.
-    if (context.ShowsPageText() && !ui.is_screenshot && (!ui.slide || ui.slide->is_interactive))
+    if (context.ShowsPageText() && !ui.is_screenshot &&
+        (!ui.bare_layout || ui.bare_layout->is_interactive))
         ui.caption_open = true;
     LayOut(context, size);
     const ScreenLayout layout = ui.layout;

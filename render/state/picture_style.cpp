@@ -73,7 +73,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.names_messages = style.spreads_messages && style.Shows(ScreenPart::kTerms);
     if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
     // Where the logs are a tab, the cluster must not change with the tab.
-    const bool has_logs_tab = ui.layout.is_compact && ui.side_panels_open && !ui.slide;
+    const bool has_logs_tab = ui.layout.is_compact && ui.side_panels_open && !ui.bare_layout;
     const bool has_logs = ui.page == Page::kRun && (Shows(ui, ViewById("logs")) || has_logs_tab);
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
     // A phone's logs have room for the tally of only one server, and only if all rows still fit.
@@ -219,8 +219,8 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
 PictureSubject PictureSubjectOf(const View& view) {
     const AppState& state = view.app_state;
     const Narration& page = state.narration;
-    const bool is_export =
-        view.figure_panel != nullptr || (view.ui.slide && !view.ui.slide->is_interactive);
+    const bool is_export = view.figure_panel != nullptr ||
+                           (view.ui.bare_layout && !view.ui.bare_layout->is_interactive);
     const bool requests_action = page.requested_action && !is_export && !state.scrubber.is_rewound;
     const bool takes_clicks = page.state == Narration::State::kQuestion;
     return {.is_playing = state.playing,
@@ -264,7 +264,7 @@ PictureStyle PictureStyleOf(const View& view) {
     if (!view.shows_controls) AdaptToVideo(style);
     if (view.InLesson()) AdaptToLesson(style, view, is_phone);
     style.is_for_newcomers = view.OnSlide();
-    if (view.ui.in_present_mode || view.ui.slide) AdaptToProjector(style, view);
+    if (view.ui.in_present_mode || view.ui.bare_layout) AdaptToProjector(style, view);
     if (view.figure_panel != nullptr) AdaptToFigure(style, view, *view.figure_panel);
     return style;
 }

@@ -88,7 +88,7 @@ ViewKind DockView(const UiState& ui) {
 
 bool Shows(const UiState& ui, ViewKind view) {
     if (view == ui.stage_view) return true;
-    if (ui.slide) return ui.side_panels_open && view == ui.dock_view;
+    if (ui.bare_layout) return ui.side_panels_open && view == ui.dock_view;
     if (view == UpperSideView(ui) && ui.layout.logs.height() > 0) return true;
     return view == DockView(ui) && ui.layout.tabbed_panel.height() > 0;
 }

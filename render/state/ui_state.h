@@ -83,8 +83,8 @@ enum class Dialog : std::uint8_t {
 
 // ---- UI state ----
 
-// The presentation layout for screenshots and videos: the stage and large text, without controls.
-struct Slide {
+// The layout for screenshots and videos: the stage and large text, without controls.
+struct BareLayout {
     std::string title{};
     // Defaults to the text of the current page, or else to the sandbox's caption.
     std::optional<std::string> caption{};
@@ -250,9 +250,9 @@ struct UiState {
 
     ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
 
-    // Set by `raftarium render`; `slide` also by a link to a bare view.
-    std::optional<Slide> slide{};  // If set, replaces the normal layout.
-    bool side_panels_open = true;  // Show the logs and the tabbed panel.
+    // Set by `raftarium render`; `bare_layout` also by a link to a bare view.
+    std::optional<BareLayout> bare_layout{};  // If set, replaces the normal layout.
+    bool side_panels_open = true;             // Show the logs and the tabbed panel.
     // The user can also clear this, to ask a class. Only an export then gives up the caption's
     // room.
     bool caption_open = true;
@@ -300,8 +300,8 @@ struct UiState {
 }
 
 // Returns whether `ui` shows a link's bare view.
-[[nodiscard]] inline bool IsInteractiveSlide(const UiState& ui) {
-    return ui.slide && ui.slide->is_interactive;
+[[nodiscard]] inline bool IsEmbedded(const UiState& ui) {
+    return ui.bare_layout && ui.bare_layout->is_interactive;
 }
 // Returns whether the app should show the slide in a second window, and the presenter view in the
 // main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.

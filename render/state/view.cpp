@@ -208,7 +208,7 @@ Vec2 WindowSize() {
 }
 
 bool UsesLargeText(const View& view) {
-    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.slide &&
+    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.bare_layout &&
            !view.ui.in_present_mode;
 }
 

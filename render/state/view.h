@@ -38,7 +38,7 @@ struct View : PictureView {
     [[nodiscard]] bool OnSlide() const {
         const Narration& narration = app_state.narration;
         return !narration.slide.title.empty() && !HasLessonLayout(narration.kind) &&
-               (ui.in_present_mode || ui.slide || figure_panel != nullptr);
+               (ui.in_present_mode || ui.bare_layout || figure_panel != nullptr);
     }
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
@@ -56,7 +56,7 @@ struct View : PictureView {
     // Returns whether the run is playing for someone who could pause it. The event in focus is then
     // not marked.
     [[nodiscard]] bool HidesDetails() const {
-        return app_state.playing && (!ui.slide || ui.slide->is_interactive);
+        return app_state.playing && (!ui.bare_layout || ui.bare_layout->is_interactive);
     }
     // Returns whether Play is running, as opposed to a step, the way to a page or a paced video.
     [[nodiscard]] bool InPlay() const { return app_state.latest_milestone != nullptr; }

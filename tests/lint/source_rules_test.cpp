@@ -60,9 +60,9 @@ bool AsksForMode(std::string_view path, const std::string& line) {
     static const std::regex kModeTest(
         "InLesson|OnSlide|HasLessonLayout|RunKind|StudentHasControl|AcceptsActions|HidesDetails|"
         "figure_panel|is_slide|export_canvas [!=]=|recording_canvas [!=]=|IsProjected|kProjector|"
-        "in_present_mode|IsInteractiveSlide|IsPhoneWidth|WindowSize\\(\\)\\.|DisplaySize\\.|"
+        "in_present_mode|IsEmbedded|IsPhoneWidth|WindowSize\\(\\)\\.|DisplaySize\\.|"
         "LargeText|"
-        "view_?\\.shows_controls|ui_?\\.(slide|layout|is_screenshot)");
+        "view_?\\.shows_controls|ui_?\\.(bare_layout|layout|is_screenshot)");
     return path.starts_with("render/picture/") && std::regex_search(line, kModeTest);
 }
 
@@ -241,7 +241,7 @@ TEST_CASE("lint: a file includes no higher layer, and only the subcommands inclu
 
 TEST_CASE("lint: the picture may not ask where it is drawn, but its hosts may") {
     for (const char* line : {"if (view.InLesson()) return;", "view_.figure_panel != nullptr",
-                             "ui_.slide", "!view.shows_controls"}) {
+                             "ui_.bare_layout", "!view.shows_controls"}) {
         CHECK_MESSAGE(AsksForMode("render/picture/ring/ring.cpp", line), line);
         CHECK_FALSE(AsksForMode("render/state/picture_style.cpp", line));
     }

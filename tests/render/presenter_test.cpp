@@ -201,14 +201,14 @@ TEST_CASE("a bare view scales like present mode, its keys work, and Escape leave
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
     screen.Frame();
-    screen.ui.slide = Slide{.is_interactive = true};
+    screen.ui.bare_layout = BareLayout{.is_interactive = true};
     Frames(screen, 2);
     CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
     CHECK(screen.Press(ImGuiKey_RightArrow) == std::vector<Intent>{StepForward{}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.slide.has_value());
+    CHECK_FALSE(screen.ui.bare_layout.has_value());
 }
 
 TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leaves") {

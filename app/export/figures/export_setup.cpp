@@ -28,11 +28,11 @@ std::optional<views::ViewKind> RequestedTab(const views::ExportOptions& options)
 }
 
 // Enlarges the UI to the layout of a small window, since videos are read from far away.
-// REQUIRES: `ui.slide` and `ui.theme` are set.
+// REQUIRES: `ui.bare_layout` and `ui.theme` are set.
 void ScaleForVideo(views::UiState& ui, views::PixelSize size, const session::LoadedScript& script) {
     const render::Vec2 pixels{static_cast<float>(size.width), static_cast<float>(size.height)};
     const float height = HasLessonLayout(script.kind) ? 630 : 540;
-    const float aspect = ui.slide->main_view_only ? 1.3F : 16.0F / 9;
+    const float aspect = ui.bare_layout->main_view_only ? 1.3F : 16.0F / 9;
     const float scale = std::min(pixels.x / aspect, pixels.y) / height;
     ui.user_ui_scale = scale / views::SuggestedScale(pixels) / render::MakeTheme(ui.theme).scale;
 }
@@ -68,8 +68,8 @@ views::UiState UiStateFor(const views::ExportOptions& options,
     ui.allows_partial_positions = true;
     if (!options.server_positions.empty()) ui.server_arrangement = views::Arrangement::kCustom;
     if (IsSlide(options)) {
-        ui.slide = {.title = options.video ? options.video->title : "",
-                    .main_view_only = options.main_view_only};
+        ui.bare_layout = {.title = options.video ? options.video->title : "",
+                          .main_view_only = options.main_view_only};
         ui.dock_view = views::FindViewById(script.dock_view_id).value_or(views::ViewById("logs"));
         ui.caption_open = options.video || options.page;
         if (options.video) ScaleForVideo(ui, options.size, script);

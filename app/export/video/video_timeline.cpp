@@ -241,13 +241,13 @@ void VideoTimeline::Rehearse() {
         return;
     }
     if (!captions_.empty()) return;  // The author has timed these.
-    ui.slide.emplace();
+    ui.bare_layout.emplace();
     std::optional<std::string> caption;
     std::size_t caption_frames = 0;
     // The last caption is kept, because the last image stays on screen.
     for (std::size_t image = 0; !rehearsal.finished_; ++image) {
         const std::size_t frames = rehearsal.Next(ui);
-        if (std::exchange(caption, ui.slide->caption) != ui.slide->caption) {
+        if (std::exchange(caption, ui.bare_layout->caption) != ui.bare_layout->caption) {
             omits_caption_.resize(image, std::cmp_less(caption_frames, FramesIn(kCaptionMin)));
             caption_frames = 0;
         }
@@ -285,16 +285,18 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     const bool has_window_caption = records_play_ && captions_.empty() && ui.caption_open;
     if (!document.script_problem() && !has_window_caption) document.MarkNoticeOutdated();
     if (!narrated_) UpdateExample();
-    if (!ui.slide || has_window_caption) return frames;
+    if (!ui.bare_layout || has_window_caption) return frames;
     if (narrated_) {
         const bool is_moving = workspace_->run().narration().state == PageState::kAnimating;
-        ui.slide->caption = is_moving ? std::optional<std::string>("") : std::nullopt;
+        ui.bare_layout->caption = is_moving ? std::optional<std::string>("") : std::nullopt;
         return frames;
     }
-    if (!UpdateCaption(ui) || !pauses_for_captions_ || ui.slide->caption->empty()) return frames;
+    if (!UpdateCaption(ui) || !pauses_for_captions_ || ui.bare_layout->caption->empty())
+        return frames;
     // The views then draw the event as they do after a step. `NextOfClip` resumes.
     document.Pause();
-    return std::max(frames, static_cast<std::size_t>(FramesIn(TimeToRead(*ui.slide->caption))));
+    return std::max(frames,
+                    static_cast<std::size_t>(FramesIn(TimeToRead(*ui.bare_layout->caption))));
 }
 
 void VideoTimeline::UpdateExample() {
@@ -323,7 +325,7 @@ bool VideoTimeline::TellsLastStop() const {
 }
 
 bool VideoTimeline::UpdateCaption(views::UiState& ui) {
-    std::optional<std::string>& caption = ui.slide->caption;
+    std::optional<std::string>& caption = ui.bare_layout->caption;
     const std::optional<std::string> previous_caption = std::exchange(caption, std::nullopt);
     if (!captions_.empty()) {
         const auto next = captions_.upper_bound(workspace_->saved_run().history().now());

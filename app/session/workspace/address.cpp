@@ -154,7 +154,7 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
     std::string rules =
         FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
     if (addressed == views::Page::kRules) return rules;
-    if (workspace.pending_jobs() != nullptr || ui.slide) return "";
+    if (workspace.pending_jobs() != nullptr || ui.bare_layout) return "";
     const bool is_run_of_rules =
         workspace.run().script().kind == RunKind::kCounterexample &&
         std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;

@@ -69,7 +69,7 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     ui.language = link.language.value_or(ui.language);
     ui.theme = link.theme.value_or(ui.theme);
     if (link.main_view) views::PutOnStage(ui, *link.main_view);
-    if (link.hide_controls) ui.slide = views::Slide{.is_interactive = true};
+    if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
     // Someone else's link does not replace the user's own site.
     if (ui.link_base_url.empty()) ui.link_base_url = link.base_url;
     ui.Open(link.experiment_arguments.empty() ? link.opened_page.value_or(views::Page::kRun)

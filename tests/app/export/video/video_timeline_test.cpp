@@ -42,7 +42,7 @@ std::vector<Shot> Play(const session::LoadedScript& script, const VideoOptions& 
     REQUIRE(timeline.ok());
     render::views::UiState ui;
     ui.language = language;
-    ui.slide.emplace();
+    ui.bare_layout.emplace();
     std::vector<Shot> shots;
     while (const std::size_t frames = timeline.value().Next(ui)) {
         shots.push_back({timeline.value().Caption(ui), workspace.run().cluster().now(), frames});
