@@ -47,11 +47,9 @@ void DurabilityMonitor::Compare(const Servers& servers, std::size_t first) {
     for (Write& write : std::span(recent_writes_).subspan(first)) {
         const auto [term, index] = write.entry_id;
         // A snapshot does not tell which entries it has replaced, except for the leader's own.
-        if (index > leader.log().base().index) {
-            write.is_missing = !HasWrite(leader.log(), write);
-        } else if (index > last_inherited_index_) {
-            write.is_missing = term != latest_term_;
-        }
+        write.is_missing = index > leader.log().base().index
+                               ? !HasWrite(leader.log(), write)
+                               : index > last_inherited_index_ && term != latest_term_;
         if (write.is_missing && !std::exchange(write.was_ever_missing, true)) missing_count_ += 1;
     }
 }

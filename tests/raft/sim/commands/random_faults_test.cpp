@@ -146,6 +146,15 @@ TEST_CASE("random faults: a missing write stays counted, although a later leader
     CHECK(MonitorOf(cluster).missing_count() == 1);
 }
 
+TEST_CASE("random faults: a leader is not said to lack a write that its snapshot may hold") {
+    Cluster cluster;
+    DoAll(cluster, "break vote-without-log-check; timeout S1; run until leader; crash S3; put x 1");
+    DoAll(cluster, "run 100ms; snapshot S2; crash S2; restart S3; timeout S3; run until S3 leader");
+    CHECK(MonitorOf(cluster).recent_writes().front().is_missing);
+    DoAll(cluster, "crash S3; restart S2; timeout S2; run 1ms; timeout S2; run until S2 leader");
+    CHECK_FALSE(MonitorOf(cluster).recent_writes().front().is_missing);
+}
+
 TEST_CASE("random faults: a loss beyond the remembered writes is only a lower bound") {
     Cluster cluster({3});
     DoAll(cluster, "break vote-without-log-check; timeout S1; run until leader; crash S3");
