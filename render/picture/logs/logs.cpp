@@ -297,7 +297,6 @@ void AddLogsPicture(Form& form, const PictureView& view) {
                    .shows_majorities = false,
                    .shows_selection = false,
                    .log_font_size = view.theme.font_size.tiny};
-    still.subject = {};
     still.report = nullptr;
     const auto row_count = static_cast<float>(ShownSlots(still).size());
     form.NewLine();
