@@ -339,7 +339,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
 }
 
 // Draws the layout of present mode for a video or a screenshot, with a title instead of controls.
-void DrawSlide(const View& view, Vec2 size) {
+void DrawBareLayout(const View& view, Vec2 size) {
     const Theme& theme = view.theme;
     const UiState& ui = view.ui;
     const std::string& title = ui.bare_layout->title;
@@ -496,7 +496,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
     DrawAnnotated(view, PictureTheme(view), [&] {
         if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
         if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
-        if (view.ui.bare_layout) return DrawSlide(WithoutControlsIfBare(view), size);
+        if (view.ui.bare_layout) return DrawBareLayout(WithoutControlsIfBare(view), size);
         DrawPanels(view, layout);
     });
     DrawPageControls(view);
@@ -571,7 +571,7 @@ void DrawExportedFrame(View view, Vec2 size) {
         if (view.InLesson() && !view.ui.bare_layout->main_view_only) {
             DrawLesson(view, size);
         } else {
-            DrawSlide(view, size);
+            DrawBareLayout(view, size);
         }
     });
     ImGui::End();
