@@ -123,6 +123,12 @@ TEST_CASE("HTML: every page has the top bar, and no dialog changes the page behi
     }
 }
 
+TEST_CASE("HTML: the text view counts the writes of random faults") {
+    Reader reader = Sandbox("seed 10\ncluster 5\nrandom-faults\nrun 2s\n");
+    reader.Settle();
+    CHECK(Has(reader.content(), "writes acknowledged, none lost"));
+}
+
 TEST_CASE("HTML: what is opened from Present mode is enlarged, and a tool has no navigation") {
     Reader reader = Sandbox("cluster 3\n");
     reader.ui.in_present_mode = true;
