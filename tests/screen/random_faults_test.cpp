@@ -149,6 +149,20 @@ TEST_CASE("random faults: in real time, no second line lags behind the picture")
     CHECK(window.workspace.run().document().latest_milestone().text().empty());
 }
 
+TEST_CASE("random faults: Undo takes back a bug and its damage") {
+    Window window("random-faults\nrun 2s\n");
+    window.workspace.Apply(views::RunCommandText{"break apply-when-appended"});
+    window.workspace.Apply(views::SetSpeed{raft::explain::kRealTime});
+    window.workspace.Apply(views::Play{});
+    window.Wait(30 * kSecond);
+    REQUIRE_FALSE(window.cluster().violations().empty());
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
+    window.Wait(kSecond);
+    CHECK(window.cluster().violations().empty());
+    CHECK(window.cluster().options().node.bugs.empty());
+    CHECK(window.cluster().runs_random_faults());
+}
+
 TEST_CASE("random faults: a changed rule can be restored with the pointer alone") {
     for (const bool is_presented : {false, true}) {
         CAPTURE(is_presented);

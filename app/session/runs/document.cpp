@@ -120,8 +120,8 @@ void Document::Advance(Micros elapsed) {
     milestone_line_.Update(feed_.milestones().past(), feed_.hidden_commands(), elapsed);
 }
 
-// Whether random faults are running, and no property has been violated since they began or a rule
-// was changed.
+// Whether random faults are running, and no property has been violated since they began or a bug
+// was injected.
 static bool HasSurvivedRandomFaults(const raft::sim::Cluster& cluster) {
     const raft::sim::Simulation& sim = cluster.simulation();
     return cluster.runs_random_faults() &&

@@ -29,7 +29,7 @@ struct FaultGenerator {
     // this layer does not know.
     void (*on_due)(Simulation& sim, QueueItem::Kind kind) = nullptr;
     EventId cause = 0;  // The command that turned it on.
-    // As of when it was turned on, or a rule was last changed.
+    // As of when it was turned on, or a bug was last injected.
     std::uint64_t earlier_violation_count = 0;
     bool has_enabled_snapshots = false;  // And no other command has set that option since.
 

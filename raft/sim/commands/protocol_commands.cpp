@@ -511,7 +511,7 @@ Status SetBug::Do(Simulation& sim) const {
     sim.options.server_by_bug.at(static_cast<std::size_t>(bug)) =
         static_cast<std::uint8_t>(enabled ? Number(server.value_or(NodeId{})) : 0);
     sim.servers.SetNodeOptions(sim);
-    sim.fault_generator.earlier_violation_count = sim.safety_monitor.violation_count();
+    if (enabled) sim.fault_generator.earlier_violation_count = sim.safety_monitor.violation_count();
     return Status::Ok();
 }
 
