@@ -57,7 +57,7 @@ void DoGenerated(Simulation& sim, const Command& command) {
 
 // Deals the kinds like cards, so that a viewer sees each common one within a few minutes.
 FaultKind NextFaultKind(FaultGenerator& generator) {
-    using enum FaultKind;
+    using enum FaultGenerator::Kind;
     std::vector<FaultKind>& planned = generator.planned_kinds;
     if (planned.empty()) {
         planned = {kCrashLeader, kCrashFollower, kIsolate, kLeaderInMinority};
@@ -79,7 +79,7 @@ std::vector<NodeId> VotersFromLeader(const Simulation& sim) {
     const Node& first = std::ranges::max_element(sim.servers.all(), {}, authority)->node();
     std::vector<NodeId> voters = first.configuration().voters;
     std::erase_if(voters, [&](NodeId id) { return !sim.servers.Has(id); });
-    std::ranges::rotate(voters, std::ranges::lower_bound(voters, first.id()));
+    std::rotate(voters.begin(), std::ranges::lower_bound(voters, first.id()), voters.end());
     return voters;
 }
 
@@ -122,7 +122,7 @@ void InjectFault(Simulation& sim) {
         DoGenerated(sim, MinorityPartition(sim, voters));
     } else if (kind == FaultKind::kFollowersInMinority && can_cut) {
         // With too small a quorum, they would elect a leader that lacks the latest entries.
-        std::ranges::rotate(voters, voters.begin() + 1);
+        std::rotate(voters.begin(), voters.begin() + 1, voters.end());
         DoGenerated(sim, MinorityPartition(sim, voters));
     } else {
         for (const NodeId id : ChooseVictims(sim, kind, voters)) {
