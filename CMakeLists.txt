@@ -1,5 +1,5 @@
 # Builds Raftarium. Each folder of raft/, render/ and app/ has its own CMakeLists.txt. Most are one
-# library each; those from app/session on make the library `app` together.
+# library each; those from app/core on make the library `app` together.
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The oldest macOS that the program runs on")
 project(raftarium VERSION 0.9.0 LANGUAGES C CXX ASM)
@@ -153,7 +153,7 @@ add_subdirectory(raft/verify)
 add_subdirectory(raft/course)
 add_subdirectory(render)
 add_subdirectory(app/os)
-add_subdirectory(app/session)
+add_subdirectory(app/core)
 add_subdirectory(app/shell)
 add_subdirectory(app/export)
 if(EMSCRIPTEN)

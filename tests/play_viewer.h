@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/workspace.h"
 #include "app/export/images/headless_imgui.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/workspace.h"
 #include "app/shell/frame.h"
 #include "app/shell/view_input.h"
 #include "imgui.h"
@@ -34,8 +34,8 @@ class PlayViewer {
 
     // Opens a sandbox of five servers, and plays it. `setup` are further lines of its script.
     explicit PlayViewer(int seed, const std::string& setup = "")
-        : workspace_(session::LoadScriptText(
-                         "play.raft", "seed " + std::to_string(seed) + "\ncluster 5\n" + setup)
+        : workspace_(core::LoadScriptText("play.raft",
+                                          "seed " + std::to_string(seed) + "\ncluster 5\n" + setup)
                          .value()) {
         workspace_.run().document().FinishScript();
         workspace_.Apply(render::views::Play{});
@@ -147,7 +147,7 @@ class PlayViewer {
         shown.back().seconds += kFrameSeconds;
     }
 
-    session::Workspace workspace_;
+    core::Workspace workspace_;
     render::views::UiState ui_{};
     exports::HeadlessImgui imgui_{kSize, /*serif=*/false, /*scale=*/1};
     shell::Platform platform_{.animates_steps = true};

@@ -6,10 +6,10 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "app/core/storage/export_paths.h"
+#include "app/core/workspace/open_script.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/storage/export_paths.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
@@ -57,12 +57,12 @@ ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t min_value, std::uint32_t ma
             example};
 }
 
-ValueSyntax<session::NumberRange> RangeSyntax(const char* example) {
-    return {"FIRST..LAST", session::ParseNumberRange, _("a number or an ascending range"), example};
+ValueSyntax<core::NumberRange> RangeSyntax(const char* example) {
+    return {"FIRST..LAST", core::ParseNumberRange, _("a number or an ascending range"), example};
 }
 
 ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
-    return {"DURATION", session::ParseDuration, _("a duration of at most an hour"), example};
+    return {"DURATION", core::ParseDuration, _("a duration of at most an hour"), example};
 }
 
 ValueSyntax<SpeedChoice> SpeedSyntax() {
@@ -133,7 +133,7 @@ void AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
 Result<Done> CheckOutput(const std::string& path, const std::vector<std::string>& inputs,
                          const std::string& example, std::string_view head) {
     if (path.empty() || path == kStandardOutput) return Done{};
-    const auto safe = session::CheckSafeToOverwrite(path, inputs, example, head);
+    const auto safe = core::CheckSafeToOverwrite(path, inputs, example, head);
     return safe.ok() ? CheckWritable(path) : safe;
 }
 
@@ -144,7 +144,7 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
         Print(text);
         return status;
     }
-    auto written = session::CheckSafeToOverwrite(path, inputs, example, text);
+    auto written = core::CheckSafeToOverwrite(path, inputs, example, text);
     if (written.ok()) written = WriteFileAtomically(path, text);
     return written.ok() ? Result<int>(status) : Error{written.error()};
 }
@@ -268,25 +268,23 @@ void ScriptFlags::AddWithPartialTo(CommandLine& args) {
     args.Add("--partial", allow_partial, _("If FILE is damaged, use the part before the damage"));
 }
 
-Result<session::LoadedScript> ScriptFlags::Load(const std::string& source,
-                                                Language language) const {
-    return Apply(session::OpenScript(source), language);
+Result<core::LoadedScript> ScriptFlags::Load(const std::string& source, Language language) const {
+    return Apply(core::OpenScript(source), language);
 }
 
-Result<session::LoadedScript> ScriptFlags::Apply(session::OpenedScript opened,
-                                                 Language language) const {
+Result<core::LoadedScript> ScriptFlags::Apply(core::OpenedScript opened, Language language) const {
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
-    if (const auto* damaged = std::get_if<session::DamagedScript>(&opened)) {
+    if (const auto* damaged = std::get_if<core::DamagedScript>(&opened)) {
         if (!accepts_partial_flag) return Error{damaged->error};
         if (!allow_partial) {
             return Error{raft::FormatText(_("{sentence} (--partial runs the lines before it)"),
                                           {{"sentence", damaged->error}})};
         }
         ReportError(damaged->error, language);
-        opened = session::LoadedScript(damaged->valid_prefix);
+        opened = core::LoadedScript(damaged->valid_prefix);
     }
-    auto& loaded = std::get<session::LoadedScript>(opened);
-    if (seed) session::OverrideSeed(loaded.script, *seed);
+    auto& loaded = std::get<core::LoadedScript>(opened);
+    if (seed) core::OverrideSeed(loaded.script, *seed);
     InsertAfterSetup(loaded.script, cluster.Commands());
     return std::move(loaded);
 }
@@ -328,7 +326,7 @@ void AddParallelFlags(CommandLine& args, SeedOptions& options) {
 }
 
 void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help) {
-    args.AddCallback("--seeds", RangeSyntax("1..1000"), help, [&](session::NumberRange seeds) {
+    args.AddCallback("--seeds", RangeSyntax("1..1000"), help, [&](core::NumberRange seeds) {
         options.first_seed = seeds.first;
         options.last_seed = seeds.last;
     });
@@ -338,7 +336,7 @@ void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& hel
 
 void AddTimeLimitFlag(CommandLine& args, SeedOptions& options) {
     const auto parse = [](const std::string& text) {
-        const auto duration = session::ParseDuration(text);
+        const auto duration = core::ParseDuration(text);
         return duration > 0 ? duration : std::nullopt;
     };
     args.Add("--time",

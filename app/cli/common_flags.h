@@ -10,9 +10,9 @@
 
 #include "app/cli/command_line.h"
 #include "app/cli/seed_runner.h"
+#include "app/core/scripts/parse_values.h"
+#include "app/core/scripts/scenarios.h"
 #include "app/export/images/image.h"
-#include "app/session/scripts/parse_values.h"
-#include "app/session/scripts/scenarios.h"
 #include "raft/base/text.h"
 #include "raft/protocol/bugs.h"
 #include "render/screen/screen.h"
@@ -52,7 +52,7 @@ std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
 [[nodiscard]] ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t min_value,
                                                      std::uint32_t max_value, const char* example);
 // "3..7", or one number.
-[[nodiscard]] ValueSyntax<session::NumberRange> RangeSyntax(const char* example);
+[[nodiscard]] ValueSyntax<core::NumberRange> RangeSyntax(const char* example);
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
 struct SpeedChoice {
     std::optional<raft::explain::Speed> speed{};  // Without it, the subcommand chooses.
@@ -120,11 +120,11 @@ struct ScriptFlags {
     void AddWithPartialTo(CommandLine& args);
     // Loads a file, scenario or link and applies the flags to it. With `allow_partial`, damage is
     // only reported on standard error, in `language`.
-    [[nodiscard]] Result<session::LoadedScript> Load(const std::string& source,
-                                                     Language language) const;
+    [[nodiscard]] Result<core::LoadedScript> Load(const std::string& source,
+                                                  Language language) const;
     // The same for a script that has already been opened.
-    [[nodiscard]] Result<session::LoadedScript> Apply(session::OpenedScript opened,
-                                                      Language language) const;
+    [[nodiscard]] Result<core::LoadedScript> Apply(core::OpenedScript opened,
+                                                   Language language) const;
 };
 
 // Adds --break, which injects a bug and may be repeated.

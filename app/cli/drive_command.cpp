@@ -5,9 +5,9 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/runs/drive.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/runs/drive.h"
 
 namespace app::cli {
 
@@ -58,7 +58,7 @@ Result<int> DriveMain(CommandLine& args) {
     cluster.AddTo(args);
     if (auto early_exit = args.Parse(kDriveUsage)) return *early_exit;
 
-    session::JsonDriver driver;
+    core::JsonDriver driver;
     const auto discard = [](std::string_view) {};
     if (seed) driver.PrintAnswer("seed " + std::to_string(*seed), discard);
     for (const std::string& line : cluster.Lines()) driver.PrintAnswer(line, discard);

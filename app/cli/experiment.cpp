@@ -8,11 +8,11 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/link.h"
 #include "app/export/figures/figure_files.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
-#include "app/session/scripts/link.h"
 #include "raft/base/text.h"
 #include "raft/verify/experiment/experiment_report.h"
 
@@ -210,8 +210,8 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
              {"--csv", "--json", "--output", "--shard", "--seed", "--seeds"}) {
             if (auto error = args.Conflict("--window", flag)) return *error;
         }
-        const session::Link link{.experiment_arguments = plan.value().Text()};
-        return run_window({.start = {.file = session::FormatLink(link), .link = link},
+        const core::Link link{.experiment_arguments = plan.value().Text()};
+        return run_window({.start = {.file = core::FormatLink(link), .link = link},
                            .language = args.given_language()});
     }
     if (options.output_path == kStandardOutput) {

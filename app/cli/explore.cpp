@@ -9,11 +9,11 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
+#include "app/core/runs/run.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/scripts/json.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/runs/run.h"
-#include "app/session/runs/run_text.h"
-#include "app/session/scripts/json.h"
 #include "raft/base/check.h"
 #include "raft/explain/events/translator.h"
 #include "raft/verify/model_check/model_check_job.h"
@@ -111,7 +111,7 @@ struct ExploreStart {
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     auto loaded = options.script_flags.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
-    session::Run run(std::move(loaded.value()));
+    core::Run run(std::move(loaded.value()));
     run.document().FinishScript();
     if (run.document().script_problem()) {
         return Error{raft::FormatText(
@@ -122,7 +122,7 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     return ExploreStart{
         {.cluster = history.cluster(),
          .bounds = raft::verify::DefaultBoundsFor(history.cluster().options().node)},
-        session::ReplayScriptText(run.document(), run.script().title.english())};
+        core::ReplayScriptText(run.document(), run.script().title.english())};
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {
@@ -160,7 +160,7 @@ bool SearchToEnd(ModelCheckJob& job, const ExploreOptions& options) {
 void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_script,
                            const ExploreOptions& options) {
     if (options.json) {
-        Json json = session::ModelCheckJson(job);
+        Json json = core::ModelCheckJson(job);
         json["shard"] =
             std::to_string(options.shard_index) + "/" + std::to_string(options.shard_count);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);

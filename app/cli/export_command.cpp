@@ -6,10 +6,10 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/link.h"
+#include "app/core/scripts/one_language.h"
+#include "app/core/workspace/open_script.h"
 #include "app/os/files.h"
-#include "app/session/scripts/link.h"
-#include "app/session/scripts/one_language.h"
-#include "app/session/workspace/open_script.h"
 
 namespace app::cli {
 
@@ -43,11 +43,11 @@ Result<int> ExportMain(CommandLine& args) {
     if (auto early_exit = args.Parse(kExportUsage)) return *early_exit;
 
     const std::string source = InputPath(args.operands().front());
-    if (const auto link = session::ParseLink(source);
-        session::IsLink(source) && link.ok() && link.value().HasTargetPosition())
+    if (const auto link = core::ParseLink(source);
+        core::IsLink(source) && link.ok() && link.value().HasTargetPosition())
         return Error{
             _("this link leads to a moment of a run; open it in the window, and save the run")};
-    const auto loaded = session::LoadScript(source);
+    const auto loaded = core::LoadScript(source);
     if (!loaded.ok()) return Error{loaded.error()};
     // It may be an earlier copy, which its author has edited since.
     if (std::error_code error;
@@ -56,10 +56,9 @@ Result<int> ExportMain(CommandLine& args) {
                                       {{"path", output_path}})};
     }
     const std::string& text = loaded.value().source_text;
-    return WriteOutput(
-        output_path.empty() ? kStandardOutput : output_path,
-        args.HasFlag("--lang") ? session::InOneLanguage(text, args.language()) : text, {},
-        "my-script.raft");
+    return WriteOutput(output_path.empty() ? kStandardOutput : output_path,
+                       args.HasFlag("--lang") ? core::InOneLanguage(text, args.language()) : text,
+                       {}, "my-script.raft");
 }
 
 }  // namespace app::cli

@@ -2,9 +2,9 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
-#include "app/session/scripts/json.h"
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/run_links.h"
+#include "app/core/scripts/json.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/run_links.h"
 
 namespace app::cli {
 
@@ -32,7 +32,7 @@ Example:
 }  // namespace
 
 Result<int> LinkMain(CommandLine& args) {
-    std::string base_url = session::SiteUrl();
+    std::string base_url = core::SiteUrl();
     std::string output_path;
     bool json = false;
     args.Add("--base", "URL", base_url, _("Address of the web app that the link opens"));
@@ -41,7 +41,7 @@ Result<int> LinkMain(CommandLine& args) {
     if (auto early_exit = args.Parse(kLinkUsage)) return *early_exit;
 
     const std::string file = InputPath(args.operands().front());
-    const auto link = session::EmbeddedScriptLink(file, base_url);
+    const auto link = core::EmbeddedScriptLink(file, base_url);
     if (!link.ok()) return Error{link.error()};
     const std::string text = json ? ToJsonLine({{"link", link.value()}}) : link.value();
     return WriteOutput(output_path, text + "\n", {file}, json ? "link.json" : "link.txt");

@@ -7,11 +7,11 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/json.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/learning.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/scripts/json.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/course/practice/practice.h"
 #include "raft/explain/events/translator.h"
@@ -44,13 +44,13 @@ Examples:
 // Returns the title of each scenario's topic, in the order of `Scenarios()`.
 std::vector<MsgId> TopicTitles() {
     std::vector<MsgId> titles;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         const auto topics = raft::course::LessonTopics();
         const auto topic =
             std::ranges::find(topics, scenario.topic_id, &raft::course::LessonTopic::id);
         titles.push_back(topic != topics.end() ? topic->title : _("Practice"));
     }
-    for (const raft::course::Topic& topic : session::Course()) {
+    for (const raft::course::Topic& topic : core::Course()) {
         for (const std::size_t i : topic.scenario_indexes) titles[i] = topic.title;
     }
     return titles;
@@ -58,7 +58,7 @@ std::vector<MsgId> TopicTitles() {
 
 std::string ScenarioTable(const raft::explain::Translator& translator) {
     std::vector<std::vector<std::string>> rows;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()), ""});
     }
     const auto topics = TopicTitles();
@@ -70,13 +70,13 @@ std::string ScenarioTable(const raft::explain::Translator& translator) {
     }
     return FormatTable(rows) +
            translator.Say(_("\nOpen one with: raftarium {id}\nExercises: {exercises}\n"),
-                          {{"id", session::kDefaultScenario}, {"exercises", exercises}});
+                          {{"id", core::kDefaultScenario}, {"exercises", exercises}});
 }
 
 std::string ScenariosAsJson() {
     Json array = Json::array();
     const auto topics = TopicTitles();
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         Json row{{"id", scenario.id},
                  {"kind", scenario.lesson_number.empty() ? "scenario" : "lesson"}};
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
@@ -118,13 +118,12 @@ Result<int> ListSearchResults(const CommandLine& args, bool as_json,
     const Language language = args.language();
     Json json_results = Json::array();
     std::string text;
-    for (const SearchResult& result :
-         render::views::CourseSearch(session::Scenarios()).Find(query)) {
+    for (const SearchResult& result : render::views::CourseSearch(core::Scenarios()).Find(query)) {
         if (result.kind == SearchResult::Kind::kAction || json_results.size() == kResultsMax)
             continue;
         const std::string id = result.scenario != nullptr ? result.scenario->id : "";
         const std::string open_argument =
-            result.script_line > 0 ? session::LinkToLine(id, result.script_line) : id;
+            result.script_line > 0 ? core::LinkToLine(id, result.script_line) : id;
         const MsgId kind = LabelOf(result);
         Json row{{"kind", JsonNameOf(result.kind)},
                  {"title", result.title.In(language)},

@@ -12,6 +12,11 @@
 #include <utility>
 
 #include "app/cli/subcommands.h"
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/run.h"
+#include "app/core/scripts/link.h"
+#include "app/core/storage/export_paths.h"
+#include "app/core/workspace/workspace.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/output_files.h"
@@ -19,11 +24,6 @@
 #include "app/export/video/video.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/run.h"
-#include "app/session/scripts/link.h"
-#include "app/session/storage/export_paths.h"
-#include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
 #include "raft/course/lessons/script_pages.h"
 #include "raft/explain/events/translator.h"
@@ -82,17 +82,17 @@ constexpr MsgId kVideoFlagGroup = _("Video options");
 struct RenderFlags {
     std::optional<render::ThemeKind> theme{};
     std::string at_text{};
-    std::optional<session::TimeSpec> from{};
-    std::optional<session::TimeSpec> to{};
-    std::optional<session::NumberRange> pages{};
+    std::optional<core::TimeSpec> from{};
+    std::optional<core::TimeSpec> to{};
+    std::optional<core::NumberRange> pages{};
     std::optional<SpeedChoice> speed{};
     exports::FigureOptions figure{};
     exports::VideoOptions video{};
 };
 
 // Rejects "bookmarks", which stands for several times.
-std::optional<session::TimeSpec> ParseSingleTimeSpec(const std::string& text) {
-    return text == "bookmarks" ? std::nullopt : session::ParseTimeSpec(text);
+std::optional<core::TimeSpec> ParseSingleTimeSpec(const std::string& text) {
+    return text == "bookmarks" ? std::nullopt : core::ParseTimeSpec(text);
 }
 
 std::optional<raft::course::Target> ParseSelection(std::string_view text) {
@@ -156,15 +156,15 @@ void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
     constexpr MsgId kExpected =
         _("a time in the first hour, election:2, term:3, crash:1 or bookmark:NAME");
     const auto parse_times = [](const std::string& text) {
-        const bool valid = session::ParseTimeSpec(text) ||
-                           ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(text);
+        const bool valid =
+            core::ParseTimeSpec(text) || ParseCommaList<core::TimeSpec, core::ParseTimeSpec>(text);
         return valid ? std::optional(text) : std::nullopt;
     };
     args.Add("--at", ValueSyntax<std::string>{"TIME", parse_times, kExpected, "300ms"},
              flags.at_text,
              _("Time to draw (default: the end of the script). A figure can show several times, "
                "one per panel: --at 300ms,1s or --at bookmarks"));
-    const ValueSyntax<session::TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
+    const ValueSyntax<core::TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
     args.Add("--from", time, flags.from,
              _("Start of a video, or of a figure's time range, which is drawn to scale"));
     args.Add("--to", time, flags.to, _("End of a video, or of a figure's time range"));
@@ -229,7 +229,7 @@ void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::Figu
 void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
     args.BeginGroup(kVideoFlagGroup);
     const auto parse_length = [](const std::string& text) {
-        const auto length = session::ParseDuration(text);
+        const auto length = core::ParseDuration(text);
         return length >= raft::sim::kSecond ? length : std::nullopt;
     };
     args.Add("--length",
@@ -390,9 +390,9 @@ std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figu
     exports::FigureOptions& figure = options.figure.emplace(flags.figure);
     figure.range_start = flags.from;
     figure.range_end = flags.to;
-    if (auto times = ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(flags.at_text)) {
+    if (auto times = ParseCommaList<core::TimeSpec, core::ParseTimeSpec>(flags.at_text)) {
         figure.times = *times;
-    } else if (const auto time = session::ParseTimeSpec(flags.at_text)) {
+    } else if (const auto time = core::ParseTimeSpec(flags.at_text)) {
         figure.times = {*time};  // A bookmark with a comma in its name.
     }
     // By default, the views and the alt text show the end of the range.
@@ -402,14 +402,14 @@ std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figu
 
 // A link supplies defaults for the flags that were not given. An invalid link is rejected later.
 void ApplyLinkDefaults(const CommandLine& args, const RenderFlags& flags, RenderOptions& options) {
-    const auto parsed = session::ParseLink(options.input_path);
-    const session::Link link =
-        session::IsLink(options.input_path) && parsed.ok() ? parsed.value() : session::Link();
+    const auto parsed = core::ParseLink(options.input_path);
+    const core::Link link =
+        core::IsLink(options.input_path) && parsed.ok() ? parsed.value() : core::Link();
     options.language = args.given_language().value_or(link.language.value_or(Language::kEnglish));
     options.theme = flags.theme.value_or(link.theme.value_or(options.theme));
     if (!options.main_view) options.main_view = link.main_view;
     const bool names_page =
-        link.page > 0 && link.page != session::kLinkLastPage && !link.HasTargetPosition();
+        link.page > 0 && link.page != core::kLinkLastPage && !link.HasTargetPosition();
     if (names_page && !options.page && !options.screenshot_time && !options.video)
         options.page = static_cast<std::uint32_t>(link.page);
 }
@@ -487,13 +487,13 @@ void PrintFigureSnippets(const RenderOptions& options, const exports::Figure& fi
 using PendingFiles = std::vector<exports::OutputFile>;
 
 // Returns an error if the script has failed, and its output would replace a file.
-std::optional<Error> CheckOutputOf(const session::Run& run, const RenderOptions& options) {
+std::optional<Error> CheckOutputOf(const core::Run& run, const RenderOptions& options) {
     if (!run.document().script_problem()) return std::nullopt;
     return exports::CheckIncompleteOutput(options.output_path);
 }
 
 // Writes the figure or, if `pending` is not null, appends it there.
-Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const session::Run& run,
+Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const core::Run& run,
                          const RenderOptions& options, PendingFiles* pending) {
     if (!figure_result.ok()) return Error{figure_result.error()};
     if (auto refusal = CheckOutputOf(run, options)) return *refusal;
@@ -512,16 +512,16 @@ Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const ses
 }
 
 // Like `WriteFigure` for the summary of `run`, or writes the script from which that is drawn.
-Result<bool> WriteSummary(session::Run& run, const views::UiState& ui, const RenderOptions& options,
+Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const RenderOptions& options,
                           PendingFiles* pending) {
     const exports::FigureOptions& chosen = *options.figure;
-    const auto range = session::RangeOf(run.script(), chosen.range_start, chosen.range_end);
+    const auto range = core::RangeOf(run.script(), chosen.range_start, chosen.range_end);
     if (!range.ok()) return Error{range.error()};
     if (chosen.range_end) {
-        if (const auto moved = session::GoToTime(run, *chosen.range_end); !moved.ok())
+        if (const auto moved = core::GoToTime(run, *chosen.range_end); !moved.ok())
             return Error{moved.error()};
     }
-    const views::SummaryFigure summary = session::SummaryFigureOf(
+    const views::SummaryFigure summary = core::SummaryFigureOf(
         run, options.language, chosen, range.value().from.value_or(0), run.history().position());
     if (summary.moments.empty()) return Error{summary.warning};
     if (!summary.warning.empty()) ReportError(summary.warning, options.language);
@@ -534,13 +534,13 @@ Result<bool> WriteSummary(session::Run& run, const views::UiState& ui, const Ren
     if (auto refusal = CheckOutputOf(run, options)) return *refusal;
     request.options.output_path =
         std::filesystem::path(options.output_path).replace_extension(".svg").string();
-    const auto text = session::ExportScriptText(run, ui, request);
+    const auto text = core::ExportScriptText(run, ui, request);
     if (!text.ok()) return Error{text.error()};
     const auto written = WriteFileAtomically(options.output_path, text.value());
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
-Result<bool> WriteScreenshot(session::Workspace& workspace, views::UiState& ui,
+Result<bool> WriteScreenshot(core::Workspace& workspace, views::UiState& ui,
                              const RenderOptions& options) {
     const exports::Image image = exports::DrawOffscreen(workspace, ui, options.size);
     if (auto refusal = CheckOutputOf(workspace.run(), options)) return *refusal;
@@ -569,9 +569,9 @@ bool RunWithProgress(raft::Job& job, const TerminationSignals& signals, Language
 }
 
 // Returns false if a signal interrupted the export.
-Result<bool> WriteVideo(session::Workspace& workspace, const views::UiState& ui,
+Result<bool> WriteVideo(core::Workspace& workspace, const views::UiState& ui,
                         const RenderOptions& options) {
-    const session::LoadedScript& script = workspace.run().script();
+    const core::LoadedScript& script = workspace.run().script();
     const bool has_texts = std::ranges::any_of(script.script.lines, [](const auto& line) {
         return line.command.template Is<raft::sim::Say>();
     });
@@ -601,7 +601,7 @@ Result<bool> WriteVideo(session::Workspace& workspace, const views::UiState& ui,
 
 // Returns an error message if --page is out of range, else an empty one. A lesson has one extra
 // page, its summary, after the last text.
-raft::LocalizedText CheckPageNumber(const session::Run& run, std::size_t text_count,
+raft::LocalizedText CheckPageNumber(const core::Run& run, std::size_t text_count,
                                     const RenderOptions& options) {
     const bool has_summary = HasClosingPage(run.script().kind);
     if (*options.page > 0 && *options.page <= text_count + (has_summary ? 1 : 0)) return {};
@@ -617,16 +617,16 @@ raft::LocalizedText CheckPageNumber(const session::Run& run, std::size_t text_co
 // Returns an error if `path` holds the script, or anything else that must not be replaced.
 Result<Done> CheckReplaceable(const std::string& path, const RenderOptions& options) {
     const std::string example = "new" + std::filesystem::path(path).extension().string();
-    return session::CheckSafeToOverwrite(path, {options.input_path}, example, "");
+    return core::CheckSafeToOverwrite(path, {options.input_path}, example, "");
 }
 
 // `pending` is passed to `WriteFigure`.
-Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options,
+Result<int> RenderOne(core::LoadedScript script, const RenderOptions& options,
                       PendingFiles* pending = nullptr) {
     const auto writable = CheckReplaceable(options.output_path, options);
     if (!writable.ok()) return Error{writable.error()};
-    session::Workspace workspace = exports::WorkspaceFor(options, std::move(script));
-    session::Run& run = workspace.run();
+    core::Workspace workspace = exports::WorkspaceFor(options, std::move(script));
+    core::Run& run = workspace.run();
     if (options.video || (options.figure && !options.figure->times.empty())) {
         // These seek by themselves.
     } else if (options.page) {
@@ -634,7 +634,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
             CheckPageNumber(run, run.GoToPage(*options.page), options);
         if (!page_error.empty()) return Error{page_error};
     } else if (options.screenshot_time) {
-        const auto seek_result = session::GoToTime(run, *options.screenshot_time);
+        const auto seek_result = core::GoToTime(run, *options.screenshot_time);
         if (!seek_result.ok()) return Error{seek_result.error()};
         // The script's latest text describes an earlier instant.
         if (!run.document().script_problem()) run.document().MarkNoticeOutdated();
@@ -699,8 +699,7 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
 }
 
 // Like `RenderOne`, but appends the output files to `pending` instead of writing them.
-Result<int> RenderPending(session::LoadedScript script, RenderOptions options,
-                          PendingFiles& pending) {
+Result<int> RenderPending(core::LoadedScript script, RenderOptions options, PendingFiles& pending) {
     if (options.figure) return RenderOne(std::move(script), options, &pending);
     // Video encoders need a file, and a video has companion files.
     const exports::TemporaryFolder folder;
@@ -722,7 +721,7 @@ Result<int> RenderPending(session::LoadedScript script, RenderOptions options,
 
 // Executes all `render` lines of the script, each with the script up to that line. Writes all their
 // files or none.
-Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& options) {
+Result<int> RenderAll(const core::LoadedScript& script, const RenderOptions& options) {
     PendingFiles pending;
     const auto& lines = script.script.lines;
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -737,7 +736,7 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
         }
         Print(parsed.value().output_path + ":\n");
         (void)FlushStdout();  // The names serve as a progress display.
-        session::LoadedScript script_prefix = script;
+        core::LoadedScript script_prefix = script;
         script_prefix.script.lines.resize(i);
         auto status = RenderPending(std::move(script_prefix), parsed.value(), pending);
         if (!status.ok() || status.value() != 0) return status;

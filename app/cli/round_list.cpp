@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <utility>
 
+#include "app/core/runs/event_feed.h"
 #include "app/os/result.h"
 #include "app/os/terminal.h"
-#include "app/session/runs/event_feed.h"
 #include "raft/explain/captions/state_caption.h"
 #include "raft/explain/events/translator.h"
 #include "raft/sim/history/stepping.h"
@@ -23,7 +23,7 @@ class RoundWriter {
     explicit RoundWriter(raft::Language language) : language_(language) {}
 
     // Returns the lines for the latest round of `history`; none if it repeats an idle one.
-    std::string Add(raft::sim::History& history, session::EventFeed& feed) {
+    std::string Add(raft::sim::History& history, core::EventFeed& feed) {
         const raft::sim::Cluster& cluster = history.cluster();
         const raft::explain::StepCaption step =
             feed.DescribeStep(history, raft::sim::StepSize::kRound);
@@ -80,7 +80,7 @@ std::string JumpSeparator(const raft::sim::History& history, raft::Language lang
 void ListRounds(raft::sim::History& history, raft::sim::ScriptRunner& runner,
                 raft::Language language, const std::function<void(std::string_view)>& emit) {
     constexpr std::size_t kRoundsMax = 10'000;
-    session::EventFeed feed;
+    core::EventFeed feed;
     raft::explain::Notice notice;
     RoundWriter writer(language);
     while (!runner.finished(history) && writer.round_count() < kRoundsMax && FlushStdout()) {

@@ -6,11 +6,11 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/round_list.h"
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/input_files.h"
+#include "app/core/scripts/json.h"
 #include "app/export/figures/output_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/scripts/input_files.h"
-#include "app/session/scripts/json.h"
 #include "raft/explain/events/recent_events.h"
 #include "raft/explain/events/translator.h"
 #include "raft/explain/summary/summary.h"
@@ -92,7 +92,7 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
             std::holds_alternative<raft::NodeEvent>(event.body))
             continue;
         if (options.json) {
-            text += ToJsonLine(session::EventJson(event)) + "\n";
+            text += ToJsonLine(core::EventJson(event)) + "\n";
         } else if (options.print_all_events ||
                    (!options.prints_summary && raft::explain::IsMajorEvent(event))) {
             text += EventLine(event, translator) + "\n";
@@ -125,7 +125,7 @@ std::string AnswerReconstruct(const raft::sim::Cluster& cluster, const RunOption
     reconstruction.Finish();
     if (!options.json) return reconstruction.Report(options.language);
     Json json = {{"kind", "answer-key"}, {"at_us", cluster.now()}};
-    json.update(session::AnswerKeyJson(reconstruction));
+    json.update(core::AnswerKeyJson(reconstruction));
     return ToJsonLine(json) + "\n";
 }
 
@@ -255,8 +255,7 @@ const char* ExampleOutputName(const RunOptions& options) {
     return options.json ? "events.jsonl" : "events.txt";
 }
 
-Result<int> RunLoadedScript(const Result<session::LoadedScript>& loaded,
-                            const RunOptions& options) {
+Result<int> RunLoadedScript(const Result<core::LoadedScript>& loaded, const RunOptions& options) {
     if (!loaded.ok()) return Error{loaded.error()};
     if (!options.test_name.empty()) return Error{_("--test is only for a JSON trace")};
     std::string text;
@@ -340,11 +339,11 @@ Result<int> RunMain(CommandLine& args) {
     if (options.inputs.size() == 1 && source != kStandardInput &&
         !std::filesystem::exists(source, error))
         return RunLoadedScript(script_flags.Load(source, options.language), options);
-    const auto input = session::ReadInput(options.inputs);
+    const auto input = core::ReadInput(options.inputs);
     if (!input.ok()) return Error{input.error()};
     if (const auto* const text = std::get_if<std::string>(&input.value())) {
         return RunLoadedScript(
-            script_flags.Apply(session::OpenScriptText(source, *text), options.language), options);
+            script_flags.Apply(core::OpenScriptText(source, *text), options.language), options);
     }
     if (options.prints_summary) return Error{_("--summary is only for a script")};
     if (options.prints_rounds) return Error{_("--rounds is only for a script")};

@@ -8,11 +8,11 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/slide_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"
 
 namespace app::cli {
@@ -80,9 +80,9 @@ Result<exports::DeckPart> LoadDeckPart(std::string word) {
     for (;;) {
         const std::size_t colon = word.rfind(':');
         const std::string suffix = colon == std::string::npos ? "" : word.substr(colon + 1);
-        const auto steps = ParseCommaList<session::NumberRange, session::ParseNumberRange>(suffix);
+        const auto steps = ParseCommaList<core::NumberRange, core::ParseNumberRange>(suffix);
         const auto views = ParseCommaList<views::ViewKind, views::FindViewById>(suffix);
-        auto script = session::LoadScript(InputPath(word));
+        auto script = core::LoadScript(InputPath(word));
         if (script.ok()) {
             part.script = std::move(script.value());
             return part;
@@ -91,7 +91,7 @@ Result<exports::DeckPart> LoadDeckPart(std::string word) {
             part.step_ranges = *steps;
         } else if (!suffix.empty() && views && part.views.empty()) {
             part.views = *views;
-        } else if (colon != std::string::npos && session::LoadScript(word.substr(0, colon)).ok()) {
+        } else if (colon != std::string::npos && core::LoadScript(word.substr(0, colon)).ok()) {
             return Error{raft::FormatText(
                 _("{word}: expected steps such as 2..5 or views such as ring,logs after the colon"),
                 {{"word", word}})};

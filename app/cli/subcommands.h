@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "app/cli/command_line.h"
+#include "app/core/workspace/start.h"
 #include "app/export/images/image.h"
-#include "app/session/workspace/start.h"
 #include "render/widgets/theme.h"
 
 namespace app::cli {
@@ -27,7 +27,7 @@ enum class Renderer : std::uint8_t { kAuto, kOpenGl, kSoftware };
 // Options of `raftarium [FILE]`, which opens the window. Unset ones come from the user's settings
 // or have a default.
 struct WindowOptions {
-    session::StartOptions start{};
+    core::StartOptions start{};
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
     std::optional<exports::PixelSize> size{};

@@ -4,8 +4,8 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/workspace/start.h"
 #include "app/os/terminal.h"
-#include "app/session/workspace/start.h"
 
 namespace app::cli {
 
@@ -53,10 +53,10 @@ Examples:
 
 Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     WindowOptions options;
-    session::StartOptions& start = options.start;
+    core::StartOptions& start = options.start;
     SpeedChoice speed_choice;
     bool print_version = false;
-    args.Add("--new", start.new_session, _("Resume neither the last run nor a lesson"));
+    args.Add("--new", start.starts_afresh, _("Resume neither the last run nor a lesson"));
     args.Add("--at", DurationSyntax("300ms"), start.start_time,
              _("Skip to this time, such as 300ms"));
     args.Add("--speed", SpeedSyntax(), speed_choice,
@@ -82,8 +82,8 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     start.speed = speed_choice.speed.value_or(raft::explain::Speed{});
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
-    if (session::IsLink(start.file)) {
-        auto link = session::ParseLink(start.file);
+    if (core::IsLink(start.file)) {
+        auto link = core::ParseLink(start.file);
         if (!link.ok()) return Error{link.error()};
         start.link = std::move(link.value());
     }

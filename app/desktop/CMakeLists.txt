@@ -1,7 +1,7 @@
 # The window and the `raftarium` executable.
 target_sources(app PRIVATE monitors.cpp software_renderer.cpp window.cpp)
 target_link_libraries(app PRIVATE glad glfw)
-raftarium_embed(app HEADER app/desktop/window.h NAMESPACE app::desktop TYPE session::Asset
+raftarium_embed(app HEADER app/desktop/window.h NAMESPACE app::desktop TYPE core::Asset
     FUNCTION WindowIcons ROWS "raftarium.png|${PROJECT_SOURCE_DIR}/app/packaging/raftarium.png")
 
 add_executable(raftarium main.cpp)

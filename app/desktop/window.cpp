@@ -17,6 +17,11 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/storage/settings.h"
+#include "app/core/workspace/run_links.h"
+#include "app/core/workspace/start.h"
+#include "app/core/workspace/workspace.h"
 #include "app/desktop/monitors.h"
 #include "app/desktop/software_renderer.h"
 #include "app/export/figures/figure_files.h"
@@ -27,11 +32,6 @@
 #include "app/os/locale.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/storage/settings.h"
-#include "app/session/workspace/run_links.h"
-#include "app/session/workspace/start.h"
-#include "app/session/workspace/workspace.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/main_loop.h"
 #include "imgui.h"
@@ -499,7 +499,7 @@ void WaitForEvents(std::optional<Micros> timeout) {
 }
 
 // Returns "talk.raft – Raftarium".
-std::string WindowTitleOf(const session::Workspace& workspace, const views::UiState& ui) {
+std::string WindowTitleOf(const core::Workspace& workspace, const views::UiState& ui) {
     if (ui.page == views::Page::kStart) return "Raftarium";
     std::string name = views::WithoutFolder(workspace.watched_path());
     if (name.empty()) name = workspace.open_script().run->script().title.In(ui.language);
@@ -510,7 +510,7 @@ std::string WindowTitleOf(const session::Workspace& workspace, const views::UiSt
 // Reloads the open script when its file changes.
 class ScriptReloader {
   public:
-    ScriptReloader(session::Workspace& workspace, views::UiState& ui)
+    ScriptReloader(core::Workspace& workspace, views::UiState& ui)
         : workspace_(workspace), ui_(ui) {}
 
     // Whether there is a file to poll every `FileWatcher::kPollInterval`.
@@ -535,7 +535,7 @@ class ScriptReloader {
                (ui_.dialogs.empty() || ui_.top_dialog() == views::Dialog::kAllSlides);
     }
 
-    session::Workspace& workspace_;
+    core::Workspace& workspace_;
     views::UiState& ui_;
     std::size_t script_id_ = 0;
     FileWatcher watcher_{};
@@ -550,7 +550,7 @@ shell::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder
         return pixels;
     };
     shell::Platform platform = exports::DesktopPlatform();
-    platform.record = [framebuffer_size, &recorder](const session::Run& run, views::UiState& ui,
+    platform.record = [framebuffer_size, &recorder](const core::Run& run, views::UiState& ui,
                                                     views::RecordVideo request) {
         if (request.starts) {
             const exports::VideoFormat format = exports::BestRecordingFormat();
@@ -577,8 +577,8 @@ shell::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder
     return platform;
 }
 
-void RunLoop(GLFWwindow* window, shell::MainLoop& loop, session::Workspace& workspace,
-             views::UiState& ui, session::SettingsFile& settings, exports::WindowRecorder& recorder,
+void RunLoop(GLFWwindow* window, shell::MainLoop& loop, core::Workspace& workspace,
+             views::UiState& ui, core::SettingsFile& settings, exports::WindowRecorder& recorder,
              const TerminationSignals& signals, WindowPlacer& placer, cli::Renderer renderer) {
     bool has_had_size = false;
     ProjectorWindow projector(window, loop, ui, renderer);
@@ -644,12 +644,12 @@ static int RunWindow(const cli::WindowOptions& options) {
     const TerminationSignals signals(glfwPostEmptyEvent);
     const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
     views::UiState ui;
-    session::SettingsFile settings(session::SettingsPath());
+    core::SettingsFile settings(core::SettingsPath());
     if (!settings.Load(ui)) ui.language = LanguageOfLocale();
     // A second window does not show what the first one does.
-    session::StartOptions start = options.start;
-    start.new_session = start.new_session || (start.file.empty() && !lock.is_first_instance());
-    auto workspace = session::StartWorkspace(start, ui, session::AutosaveFolder());
+    core::StartOptions start = options.start;
+    start.starts_afresh = start.starts_afresh || (start.file.empty() && !lock.is_first_instance());
+    auto workspace = core::StartWorkspace(start, ui, core::AutosaveFolder());
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {
         AlertIfUnseen(message.In(output_language));
@@ -659,7 +659,7 @@ static int RunWindow(const cli::WindowOptions& options) {
 
     // Show the start page unless a file was given.
     if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Page::kStart);
-    if (options.start.link) session::ApplyLinkAppearance(*options.start.link, ui);
+    if (options.start.link) core::ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);
     const auto window = OpenWindow(options, ui);

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "app/session/scripts/assets.h"
+#include "app/core/scripts/assets.h"
 
 namespace app::desktop {
 
@@ -11,6 +11,6 @@ namespace app::desktop {
 int Main(int argc, char** argv);
 
 // Returns the embedded PNG images of the window's icon.
-[[nodiscard]] std::span<const session::Asset> WindowIcons();
+[[nodiscard]] std::span<const core::Asset> WindowIcons();
 
 }  // namespace app::desktop

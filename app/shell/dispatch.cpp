@@ -7,9 +7,9 @@
 #include <utility>
 #include <variant>
 
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/address.h"
-#include "app/session/workspace/learning.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/address.h"
+#include "app/core/workspace/learning.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/follow_workspace.h"
 #include "app/shell/share_link.h"
@@ -46,7 +46,7 @@ struct Dispatcher {
             return RequestQuit(workspace, ui);
         if (PassesTitleSlide(intent)) return;
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
-            return Open(session::ForStudent(*request, ui));
+            return Open(core::ForStudent(*request, ui));
         const std::size_t redo_count = undo_stack().redo_count();
         workspace.Apply(intent);
         // The click that chose the server of an action is undone with it.
@@ -58,7 +58,7 @@ struct Dispatcher {
             const views::ViewKind tab = ui.dock_view;
             FollowWorkspace(workspace, ui);
             ui.dock_view = tab;
-            session::NoteStartOver(ui);
+            core::NoteStartOver(ui);
         }
         // The run itself is wanted, and not a tool that was open above it.
         if ((std::holds_alternative<views::ResumeRun>(intent) ||
@@ -79,12 +79,12 @@ struct Dispatcher {
         std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
     }
 
-    [[nodiscard]] const session::UndoStack& undo_stack() const {
+    [[nodiscard]] const core::UndoStack& undo_stack() const {
         return workspace.run().document().undo_stack();
     }
 
     void Open(const views::OpenScenario& open) const {
-        if (session::IsLink(open.path)) {
+        if (core::IsLink(open.path)) {
             OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
         } else {
             workspace.Open(open, ui.progress);
@@ -134,9 +134,9 @@ struct Dispatcher {
         ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
     }
     void Handle(const views::OpenState& open) const {
-        auto script = ScriptOf(session::Link{.embedded_script = open.script_text});
+        auto script = ScriptOf(core::Link{.embedded_script = open.script_text});
         if (!script.ok()) return workspace.run().document().ReportError(script.error());
-        workspace.Open(std::move(script.value()), session::Placement::kOnTop);
+        workspace.Open(std::move(script.value()), core::Placement::kOnTop);
         workspace.FinishWork();
         if (open.is_story) return;
         workspace.saved_run().document().FinishScript();

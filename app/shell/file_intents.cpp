@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/core/runs/export_script.h"
+#include "app/core/storage/export_paths.h"
 #include "app/os/files.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "render/state/view.h"
 
@@ -96,7 +96,7 @@ bool FileWriter::MayWrite(const std::string& path, const views::Intent& intent,
     workspace.Notify({});
     if (std::error_code error; !std::filesystem::exists(path, error)) return true;
     const std::string example = "new" + std::filesystem::path(path).extension().string();
-    if (const auto check = session::CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
+    if (const auto check = core::CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
         workspace.Notify({check.error(), raft::explain::Tone::kBad});
         return false;
     }
@@ -119,16 +119,16 @@ bool FileWriter::MayWrite(const std::string& path, const views::Intent& intent,
 void FileWriter::Handle(const views::SaveScript& save) const {
     // The prompt stays until the run is saved, so that the user can try another name.
     ui.Open(views::Dialog::kSave);
-    const std::string path = session::FullPath(save.path, ".raft");
-    const session::FileOwner owner = OwnerOf(path, workspace.top());
-    if (owner == session::FileOwner::kPerson) {
+    const std::string path = core::FullPath(save.path, ".raft");
+    const core::FileOwner owner = OwnerOf(path, workspace.top());
+    if (owner == core::FileOwner::kPerson) {
         return workspace.Notify(
             {raft::FormatText(_("Save does not replace {path}, which was written or edited "
                                 "elsewhere. Choose another name."),
                               {{"path", ShownPath(path)}}),
              raft::explain::Tone::kBad});
     }
-    if (!MayWrite(path, save, owner == session::FileOwner::kThisRun ? raft::MsgId() : kFileExists))
+    if (!MayWrite(path, save, owner == core::FileOwner::kThisRun ? raft::MsgId() : kFileExists))
         return;
     if (const Result<Done> saved = workspace.SaveAs(path); !saved.ok())
         return workspace.Notify({saved.error(), raft::explain::Tone::kBad});
@@ -140,7 +140,7 @@ void FileWriter::Handle(const views::SaveScript& save) const {
 void FileWriter::Handle(const views::SaveExport& save) const {
     views::ExportRequest request = save.request;
     std::string& path = request.options.output_path;
-    path = session::FullPath(path, "");
+    path = core::FullPath(path, "");
     Run& shown = workspace.run();
     if (!MayWrite(path, save, kFileExists)) return;
     const bool is_pptx = request.is_slide_deck && path.ends_with(".pptx");
@@ -166,7 +166,7 @@ void FileWriter::Handle(const views::SaveExportScript& save) const {
 
 void FileWriter::Handle(const views::PrintSheet& sheet) const {
     if (platform.print) return platform.print();
-    const std::string path = session::UnusedPath("rules", session::ExportFolder(), ".html");
+    const std::string path = core::UnusedPath("rules", core::ExportFolder(), ".html");
     const Result<Done> written =
         WriteFileAtomically(path, "<!doctype html><meta charset=utf-8>" + sheet.html);
     const raft::LocalizedText message =
@@ -205,12 +205,12 @@ void AdvanceExport(Workspace& workspace, views::UiState& ui) {
 }
 
 std::string ExportScriptPath(const std::string& stem, views::UiState& ui) {
-    std::string path = session::FullPath(stem + ".raft", "");
+    std::string path = core::FullPath(stem + ".raft", "");
     const FileToReplace& last = ui.view_state.Of<LastExportScript>().file;
     std::error_code error;
     for (int number = 2; std::filesystem::exists(path, error) && CurrentVersionOf(path) != last;
          ++number)
-        path = session::FullPath(stem + "-" + std::to_string(number) + ".raft", "");
+        path = core::FullPath(stem + "-" + std::to_string(number) + ".raft", "");
     return path;
 }
 
@@ -221,7 +221,7 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.export_progress)
         reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
-    const session::AutosaveId at_risk = workspace.autosaves().NewestRunAtRisk();
+    const core::AutosaveId at_risk = workspace.autosaves().NewestRunAtRisk();
     if (!workspace.save_error().empty() && (at_risk != 0 || !ui.progress.attempts.empty())) {
         question.run_to_save = at_risk;
         reasons.push_back(

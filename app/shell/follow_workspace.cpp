@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/workspace/address.h"
-#include "app/session/workspace/learning.h"
+#include "app/core/workspace/address.h"
+#include "app/core/workspace/learning.h"
 #include "raft/base/text.h"
 #include "render/actions/actions.h"
 #include "render/state/view_kinds.h"
@@ -41,11 +41,11 @@ struct ShownNotice {
 };
 
 // A story with one title for all its steps, such as a reconstructed history, is read with buttons.
-bool OpensInPresentMode(const session::LoadedScript& script) {
+bool OpensInPresentMode(const core::LoadedScript& script) {
     const auto is_title = [](const raft::sim::Script::Line& line) {
         return line.command.Is<raft::sim::SlideTitle>();
     };
-    return script.kind == session::RunKind::kLecture &&
+    return script.kind == core::RunKind::kLecture &&
            std::ranges::count_if(script.script.lines, is_title) > 1;
 }
 
@@ -69,10 +69,10 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
 
 // Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
 void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
-    const session::LoadedScript& script = workspace.saved_run().script();
+    const core::LoadedScript& script = workspace.saved_run().script();
     const bool is_lesson = RecordsAnswers(script.kind);
-    if (opened_by_user && !is_lesson && script.kind != session::RunKind::kLecture &&
-        session::FindScenario(script.path_or_id) &&
+    if (opened_by_user && !is_lesson && script.kind != core::RunKind::kLecture &&
+        core::FindScenario(script.path_or_id) &&
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
     const bool is_presented = OpensInPresentMode(script);
@@ -139,7 +139,7 @@ void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
     if (!ui.shows_title_slide) return;
     const raft::course::Narration narration = workspace.run().narration();
     ui.shows_title_slide = ui.in_present_mode &&
-                           workspace.saved_run().script().kind == session::RunKind::kLecture &&
+                           workspace.saved_run().script().kind == core::RunKind::kLecture &&
                            !workspace.saved_run().script().title.empty() && narration.page == 1 &&
                            !narration.can_go_back && !narration.in_side_run;
 }

@@ -53,7 +53,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
         intents.emplace_back(views::RecordVideo{.starts = false});
     // The commands of one frame come from one gesture, such as a drag across several links. A long
     // command defers the rest to later frames.
-    session::UndoStack& undo_stack = workspace.run().document().undo_stack();
+    core::UndoStack& undo_stack = workspace.run().document().undo_stack();
     if (workspace.pending_jobs() == nullptr) undo_stack.EndGesture();
     if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
         undo_stack.BeginGesture();
@@ -98,13 +98,13 @@ void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_con
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
-    const session::Activity activity = run.lesson().activity();
-    if (panel.is_slide && activity == session::Activity::kInSideRun) {
+    const core::Activity activity = run.lesson().activity();
+    if (panel.is_slide && activity == core::Activity::kInSideRun) {
         AddStep(run, ui, app_state);
     } else if (!panel.hides_focus) {
         AddFocusedEvent(run, app_state);
     }
-    if (panel.is_slide && activity != session::Activity::kFree) AddEarlierCluster(run, app_state);
+    if (panel.is_slide && activity != core::Activity::kFree) AddEarlierCluster(run, app_state);
     views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }
 

@@ -13,8 +13,8 @@
 #include <glad/gl.h>
 #endif
 
+#include "app/core/scripts/assets.h"
 #include "app/os/terminal.h"
-#include "app/session/scripts/assets.h"
 #include "imgui_impl_opengl3.h"
 
 namespace app::shell {
@@ -41,7 +41,7 @@ MergeGlyphs merge_fallback_glyphs = nullptr;
 // Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
 // added font lacks.
 ImFont* AddFont(std::string_view path, float size, bool merged = false) {
-    const auto bytes = session::FindAsset(path);
+    const auto bytes = core::FindAsset(path);
     if (!bytes || bytes->size() > std::numeric_limits<int>::max()) {
         LogDebug(std::string("built without ") + std::string(path));
         return nullptr;

@@ -6,9 +6,9 @@
 #include <chrono>
 #include <cmath>
 
+#include "app/core/workspace/learning.h"
+#include "app/core/workspace/start.h"
 #include "app/os/files.h"
-#include "app/session/workspace/learning.h"
-#include "app/session/workspace/start.h"
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "render/state/layout.h"
@@ -151,7 +151,7 @@ Micros Stopwatch::SinceLap() const {
 }
 
 MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-                   session::SettingsFile& settings, Platform platform)
+                   core::SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
       workspace_(workspace),
@@ -250,7 +250,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     window_ = shows_presenter_view ? layout.window : render::Rect{{}, surface_.size};
     next_event_id_ = MovePointerEvents(next_event_id_, window_.min);
     gui_.NewFrame();
-    ui_.today = session::Today();
+    ui_.today = core::Today();
     if (shows_presenter_view) {
         if (!lecture_stopwatch_) lecture_stopwatch_.emplace();
         if (RunPresenterFrame(workspace_, ui_, gui_.fonts(), platform_, elapsed, layout,

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "app/session/storage/settings.h"
+#include "app/core/storage/settings.h"
 #include "app/shell/frame.h"
 #include "app/shell/projector.h"
 #include "render/widgets/geometry.h"
@@ -108,7 +108,7 @@ class MainLoop {
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
     MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-             session::SettingsFile& settings, Platform platform);
+             core::SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool is_animating() const;
@@ -146,7 +146,7 @@ class MainLoop {
     Gui& gui_;
     Workspace& workspace_;
     views::UiState& ui_;
-    session::SettingsFile& settings_;
+    core::SettingsFile& settings_;
     Platform platform_;
     Stopwatch stopwatch_{};
     Stopwatch save_stopwatch_{};  // Time since the last call of `Save`.

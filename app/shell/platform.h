@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
+#include "app/core/workspace/workspace.h"
 #include "app/os/result.h"
-#include "app/session/workspace/workspace.h"
 #include "render/state/app_state.h"
 #include "render/state/ui_state.h"
 
@@ -14,9 +14,9 @@ namespace app::shell {
 
 namespace views = render::views;
 
-using session::Document;
-using session::Run;
-using session::Workspace;
+using core::Document;
+using core::Run;
+using core::Workspace;
 
 // Each call does a little more of the work. Returns the fraction that is done, which is 1 once the
 // file has been written. Destroying it earlier cancels the export.

@@ -6,10 +6,10 @@
 #include <ctime>
 #include <vector>
 
+#include "app/core/scripts/link.h"
+#include "app/core/scripts/packed_text.h"
+#include "app/core/scripts/scenarios.h"
 #include "app/os/system.h"
-#include "app/session/scripts/link.h"
-#include "app/session/scripts/packed_text.h"
-#include "app/session/scripts/scenarios.h"
 #include "imgui.h"
 #include "raft/explain/events/translator.h"
 #include "raft/sim/commands/lesson_commands.h"
@@ -135,21 +135,20 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message) {
 }
 
 std::string LinkToSlide(const Run& run, const views::UiState& ui) {
-    const session::LoadedScript& script = run.script();
-    session::Link link{.page = views::SlideContentOf(run.narration(), {}).number,
-                       .language = ui.language,
-                       .theme = ui.theme};
-    if (session::FindScenario(script.path_or_id)) {
+    const core::LoadedScript& script = run.script();
+    core::Link link{.page = views::SlideContentOf(run.narration(), {}).number,
+                    .language = ui.language,
+                    .theme = ui.theme};
+    if (core::FindScenario(script.path_or_id)) {
         link.scenario_id = script.path_or_id;
-    } else if (!script.source_text.empty() &&
-               script.source_text.size() <= session::kPackedTextMax) {
+    } else if (!script.source_text.empty() && script.source_text.size() <= core::kPackedTextMax) {
         link.embedded_script = script.source_text;
     } else if (script.path_or_id.starts_with("http")) {
         link.script_url = script.path_or_id;
     } else {
         return "";
     }
-    return session::FormatLink(link);
+    return core::FormatLink(link);
 }
 
 }  // namespace app::shell

@@ -5,8 +5,8 @@
 #include <qrcodegen.h>
 #include <vector>
 
-#include "app/session/scripts/packed_text.h"
-#include "app/session/workspace/run_links.h"
+#include "app/core/scripts/packed_text.h"
+#include "app/core/workspace/run_links.h"
 #include "imgui.h"
 #include "raft/base/text.h"
 #include "raft/explain/events/translator.h"
@@ -14,7 +14,7 @@
 namespace app::shell {
 
 std::string LinkBaseUrl(const views::UiState& ui) {
-    return ui.link_base_url.empty() ? session::SiteUrl() : ui.link_base_url;
+    return ui.link_base_url.empty() ? core::SiteUrl() : ui.link_base_url;
 }
 
 // Opens `Dialog::kQrCode`, or else puts an error in `UiState::toast_text`.
@@ -40,7 +40,7 @@ static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
 
 // Shows or copies `link`, with the display settings. Puts `copied_message`, or an error, in
 // `UiState::toast_text`.
-static void DeliverLink(session::Link link, LinkMedium medium, views::UiState& ui,
+static void DeliverLink(core::Link link, LinkMedium medium, views::UiState& ui,
                         const raft::LocalizedText& copied_message) {
     link.base_url = LinkBaseUrl(ui);
     if (link.base_url.empty()) {
@@ -49,19 +49,19 @@ static void DeliverLink(session::Link link, LinkMedium medium, views::UiState& u
     }
     link.language = ui.language;
     link.theme = ui.theme;
-    const std::string text = session::FormatLink(link);
-    if (link.embedded_script.size() > session::kPackedTextMax) {
+    const std::string text = core::FormatLink(link);
+    if (link.embedded_script.size() > core::kPackedTextMax) {
         ui.toast_text =
             raft::FormatText(
                 _("a link holds at most {most} bytes of script; save the script as a file instead"),
-                {{"most", session::kPackedTextMax}})
+                {{"most", core::kPackedTextMax}})
                 .In(ui.language);
         return;
     }
-    if (text.size() > session::kLinkLengthMax) {
+    if (text.size() > core::kLinkLengthMax) {
         ui.toast_text = raft::FormatText(_("the link would have {n} characters, but the limit is "
                                            "{most}; save the run as a script instead"),
-                                         {{"n", text.size()}, {"most", session::kLinkLengthMax}})
+                                         {{"n", text.size()}, {"most", core::kLinkLengthMax}})
                             .In(ui.language);
         return;
     }
@@ -73,13 +73,13 @@ static void DeliverLink(session::Link link, LinkMedium medium, views::UiState& u
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
     auto link_result =
         ui.page == views::Page::kExperiments
-            ? Result<session::Link>(session::Link{.experiment_arguments = ui.experiment_arguments})
+            ? Result<core::Link>(core::Link{.experiment_arguments = ui.experiment_arguments})
             : LinkToCurrentState(run);
     if (!link_result.ok()) {
         ui.toast_text = link_result.error().In(ui.language);
         return;
     }
-    session::Link& link = link_result.value();
+    core::Link& link = link_result.value();
     if (!HasLessonLayout(run.script().kind) && ui.page != views::Page::kExperiments)
         link.main_view = ui.stage_view;
     if (ui.page == views::Page::kExperiments)

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/time_spec.h"
+#include "app/core/storage/export_paths.h"
+#include "app/core/workspace/learning.h"
 #include "app/os/system.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/time_spec.h"
-#include "app/session/storage/export_paths.h"
-#include "app/session/workspace/learning.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/share_link.h"
 #include "imgui.h"
@@ -34,7 +34,7 @@ struct RecentItems {
     std::vector<views::RecentItem> items{};
 };
 
-views::RecentItem ItemOf(const session::AutosaveRecord& record) {
+views::RecentItem ItemOf(const core::AutosaveRecord& record) {
     if (record.saved_at_ms == 0) return {.autosave_id = record.id, .title = _("A damaged run")};
     const std::int64_t saved_at = ToLocalTime(static_cast<std::int64_t>(record.saved_at_ms / 1000));
     views::RecentItem item{
@@ -43,8 +43,7 @@ views::RecentItem ItemOf(const session::AutosaveRecord& record) {
         .details = {record.origin_title,
                     raft::FormatText(_("A run of {time}"),
                                      {{"time", raft::explain::TimeText(record.duration)}})},
-        .saved_at =
-            FormatUtc(saved_at, saved_at / 86'400 == session::Today() ? "%H:%M" : "%Y-%m-%d"),
+        .saved_at = FormatUtc(saved_at, saved_at / 86'400 == core::Today() ? "%H:%M" : "%Y-%m-%d"),
         .is_from_course = record.is_from_course};
     if (!record.file.path.empty()) {
         item.title = raft::LocalizedText(views::WithoutFolder(record.file.path));
@@ -60,7 +59,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
     RecentItems& cache = ui.view_state.Of<RecentItems>();
     if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
     cache = {ImGui::GetTime()};
-    for (const session::AutosaveRecord& record : workspace.autosaves().List()) {
+    for (const core::AutosaveRecord& record : workspace.autosaves().List()) {
         cache.items.push_back(ItemOf(record));
         cache.items.back().is_on_screen =
             record.id == workspace.top().autosave.id && HasAutosave(workspace.top());
@@ -100,7 +99,7 @@ raft::explain::Notice NoticeOf(Run& run) {
 
 views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
     Document& document = run.document();
-    session::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
+    core::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     return {
         .history = is_rewound ? scrubber.history() : run.history(),
@@ -133,8 +132,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .notice = NoticeOf(run),
         .narration = run.narration(),
         .scrubber = scrubber.StateAt(run.history().position()),
-        .scenarios = session::Scenarios(),
-        .topics = session::Course(),
+        .scenarios = core::Scenarios(),
+        .topics = core::Course(),
     };
 }
 
@@ -144,7 +143,7 @@ void AddFocusedEvent(Run& run, views::AppState& app_state) {
 }
 
 void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
-    const session::Activity activity = run.lesson().activity();
+    const core::Activity activity = run.lesson().activity();
     const bool is_narrated = run.lesson().lesson_runner().active();
     Document& document = run.document();
     // No event is in focus during Play: the picture would have left it behind at once.
@@ -153,7 +152,7 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
         return;
     }
     if ((ui.bare_layout && !ui.bare_layout->is_interactive) ||
-        activity == session::Activity::kOnPage || activity == session::Activity::kInScene ||
+        activity == core::Activity::kOnPage || activity == core::Activity::kInScene ||
         app_state.scrubber.is_rewound || run.playing())
         return AddFocusedEvent(run, app_state);
     const Document::ToldStep step = document.StepToTell();
@@ -169,8 +168,8 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
 void AddEarlierCluster(Run& run, views::AppState& app_state) {
     if (app_state.scrubber.is_rewound) return;
     Document& document = run.document();
-    const session::Activity activity = run.lesson().activity();
-    if (activity == session::Activity::kOnPage || activity == session::Activity::kInScene) {
+    const core::Activity activity = run.lesson().activity();
+    if (activity == core::Activity::kOnPage || activity == core::Activity::kInScene) {
         const auto* const cursor = run.lesson().lesson_runner().PreviousPageCursor();
         const auto* const earlier = cursor != nullptr ? document.ClusterAt(*cursor) : nullptr;
         if (earlier != nullptr && !HasTooManyChanges(*earlier, run.cluster()))
@@ -223,11 +222,11 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
     state.default_save_path = [&](const std::string& extension, const std::string& folder) {
         if (!folder.empty())
-            return session::UnusedPath(workspace.run().script().title.english(), folder, extension);
+            return core::UnusedPath(workspace.run().script().title.english(), folder, extension);
         return extension == ".raft" ? ProposedSavePath(workspace.top())
                                     : workspace.run().document().SuggestedPath(extension);
     };
-    state.expand_home = session::WithHomeExpanded;
+    state.expand_home = core::WithHomeExpanded;
     state.export_script_path = [&ui](const std::string& stem) {
         return ExportScriptPath(stem, ui);
     };
@@ -237,7 +236,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
         state.damaged_file_error = &failure->error;
         state.readable_part_description = &failure->valid_prefix_text;
     }
-    if (const session::JobQueue* const jobs = workspace.pending_jobs()) {
+    if (const core::JobQueue* const jobs = workspace.pending_jobs()) {
         state.job_cluster = &jobs->document().cluster();
         state.job_status = jobs->status();
         state.job_progress = jobs->progress();
@@ -255,18 +254,18 @@ void ForgetRecentItems(views::UiState& ui) {
     ui.view_state.Of<RecentItems>() = {};
 }
 
-std::shared_ptr<session::DemoCluster>& DemoOf(views::UiState& ui) {
-    return ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
+std::shared_ptr<core::DemoCluster>& DemoOf(views::UiState& ui) {
+    return ui.view_state.Of<std::shared_ptr<core::DemoCluster>>();
 }
 
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
                                            raft::sim::Micros elapsed) {
-    std::shared_ptr<session::DemoCluster>& demo = DemoOf(ui);
+    std::shared_ptr<core::DemoCluster>& demo = DemoOf(ui);
     if (ui.page != views::Page::kStart) {
         demo.reset();
         return std::nullopt;
     }
-    if (demo == nullptr) demo = std::make_shared<session::DemoCluster>();
+    if (demo == nullptr) demo = std::make_shared<core::DemoCluster>();
     const ImGuiIO& io = ImGui::GetIO();
     const bool had_input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
@@ -276,7 +275,7 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     // commands of a solution besides the basic ones.
     state.narration = {.state = raft::course::Narration::State::kTask,
                        .solution = {raft::sim::Isolate{}},
-                       .kind = session::RunKind::kInset};
+                       .kind = core::RunKind::kInset};
     // An answered client leaves before the next election, whose votes need its room on a phone.
     state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
     // The sentences and cards for events use terms that a newcomer has not met yet.

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/session/workspace/demo_cluster.h"
+#include "app/core/workspace/demo_cluster.h"
 #include "app/shell/platform.h"
 
 namespace app::shell {
@@ -32,6 +32,6 @@ void ForgetRecentItems(views::UiState& ui);
                                                          const Platform& platform,
                                                          raft::sim::Micros elapsed);
 // Returns that cluster, which is null while the start page is not visible.
-[[nodiscard]] std::shared_ptr<session::DemoCluster>& DemoOf(views::UiState& ui);
+[[nodiscard]] std::shared_ptr<core::DemoCluster>& DemoOf(views::UiState& ui);
 
 }  // namespace app::shell

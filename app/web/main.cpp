@@ -14,17 +14,17 @@
 #include <string>
 #include <utility>
 
+#include "app/core/runs/drive.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/address.h"
+#include "app/core/workspace/clicker.h"
+#include "app/core/workspace/run_links.h"
+#include "app/core/workspace/start.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/rasterizer.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
-#include "app/session/runs/drive.h"
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/address.h"
-#include "app/session/workspace/clicker.h"
-#include "app/session/workspace/run_links.h"
-#include "app/session/workspace/start.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/main_loop.h"
 #include "app/web/browser_glyphs.h"
@@ -59,12 +59,12 @@ struct LaunchRequest {
 };
 
 // Resumes what was shown last, unless a link is about to replace it.
-app::session::Workspace FirstWorkspace(const LaunchRequest& request, render::views::UiState& ui) {
+app::core::Workspace FirstWorkspace(const LaunchRequest& request, render::views::UiState& ui) {
     if (!request.last_shown.empty()) ui.last_shown = request.last_shown;
     const bool is_replaced = !request.link.empty() && !request.Has("revisit");
-    auto workspace = std::move(app::session::StartWorkspace({.new_session = is_replaced}, ui,
-                                                            app::session::AutosaveFolder())
-                                   .value());
+    auto workspace = std::move(
+        app::core::StartWorkspace({.starts_afresh = is_replaced}, ui, app::core::AutosaveFolder())
+            .value());
     if (!request.link.empty()) workspace.FinishWork();
     return workspace;
 }
@@ -79,7 +79,7 @@ struct WebApp {
         ui.link_base_url = request.base_url;
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
-        if (const auto link = app::session::ParseLink(request.link);
+        if (const auto link = app::core::ParseLink(request.link);
             link.ok() && link.value().opened_page.value_or(Page::kRun) != Page::kRun)
             ui.Open(Page::kStart);
     }
@@ -96,9 +96,9 @@ struct WebApp {
     [[nodiscard]] std::string SuspendView();
 
     LaunchRequest launch;
-    app::session::SettingsFile settings{app::session::SettingsPath()};
+    app::core::SettingsFile settings{app::core::SettingsPath()};
     render::views::UiState ui{};
-    app::session::Workspace workspace;
+    app::core::Workspace workspace;
     std::unique_ptr<app::shell::Gui> gui{};
     std::unique_ptr<app::shell::MainLoop> loop{};
     std::optional<app::exports::Rasterizer> rasterizer{};  // Without a GPU: what the canvas shows.
@@ -116,8 +116,8 @@ struct WebApp {
     std::uint64_t shared_clock = 0;  // That of the progress at the last `merge_progress`.
 
     // In a <raftarium-view>: its link, and where that link starts.
-    app::session::Link view_link{};
-    app::session::ClickerStop view_start{};
+    app::core::Link view_link{};
+    app::core::ClickerStop view_start{};
 };
 
 WebApp* web_app = nullptr;
@@ -272,7 +272,7 @@ render::views::UiState WebApp::Remembered() {
     remembered.is_touch_input = launch.Has("touch");
     const bool has_settings = settings.Load(remembered);
     if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
-        (void)app::session::MergeProgress(remembered.progress, shared.value());
+        (void)app::core::MergeProgress(remembered.progress, shared.value());
     if (has_settings) return remembered;
     remembered.language = app::LanguageOfLocale();
     if (launch.Has("dark")) remembered.theme = render::ThemeKind::kDark;
@@ -282,15 +282,15 @@ render::views::UiState WebApp::Remembered() {
 
 void WebApp::OpenLink(const std::string& link, bool is_revisit) {
     // A view in someone's page shows what its author has chosen.
-    app::session::OpenLink(workspace, ui, link,
-                           {.is_for_student = !launch.Has("embedded"),
-                            .is_revisit = is_revisit,
-                            .downloaded_path = launch.downloaded_path});
+    app::core::OpenLink(workspace, ui, link,
+                        {.is_for_student = !launch.Has("embedded"),
+                         .is_revisit = is_revisit,
+                         .downloaded_path = launch.downloaded_path});
 }
 
 void WebApp::Begin() {
     // The address of a run in which the user has acted names only the script where it began.
-    const auto link = app::session::ParseLink(launch.link);
+    const auto link = app::core::ParseLink(launch.link);
     const bool is_resumed = (workspace.run().script().is_resumed || workspace.load_failure()) &&
                             link.ok() &&
                             link.value().opened_page.value_or(Page::kRun) == Page::kRun;
@@ -307,32 +307,32 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     const auto state = app::Json::parse(suspended_state, nullptr, false);
     const bool resumes = state.is_object();
     is_embedded_view = true;
-    const auto link = app::session::ParseLink(address);
-    view_link = link.ok() ? link.value() : app::session::Link();
+    const auto link = app::core::ParseLink(address);
+    view_link = link.ok() ? link.value() : app::core::Link();
     ui = Remembered();
     ui.link_base_url = launch.base_url;
     workspace = std::move(
-        app::session::StartWorkspace({.new_session = true}, ui, app::session::AutosaveFolder())
+        app::core::StartWorkspace({.starts_afresh = true}, ui, app::core::AutosaveFolder())
             .value());
-    if (resumes) (void)app::session::ApplySettings(state.value("settings", ""), ui);
+    if (resumes) (void)app::core::ApplySettings(state.value("settings", ""), ui);
     if (resumes && state.contains("link")) {
         // A reader who has answered gets their answers back.
-        app::session::OpenLink(workspace, ui, state.value("link", ""),
-                               {.is_for_student = !ui.progress.attempts.empty(),
-                                .downloaded_path = launch.downloaded_path});
+        app::core::OpenLink(workspace, ui, state.value("link", ""),
+                            {.is_for_student = !ui.progress.attempts.empty(),
+                             .downloaded_path = launch.downloaded_path});
     } else if (!address.empty()) {
         OpenLink(address, false);
     }
     workspace.FinishWork();
     if (address.empty() && !resumes) ui.Open(Page::kStart);
-    view_start = app::session::CurrentStop(workspace.saved_run());
+    view_start = app::core::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
                   state.value("start-us", raft::sim::Micros{0}),
                   state.value("start-moves", std::uint64_t{0})};
-    if (link.ok()) app::session::ApplyLinkAppearance(view_link, ui);
+    if (link.ok()) app::core::ApplyLinkAppearance(view_link, ui);
     // A link has its own language and theme, which the reader may have changed since.
-    (void)app::session::ApplySettings(state.value("settings", ""), ui);
+    (void)app::core::ApplySettings(state.value("settings", ""), ui);
     if (state.value("start-open", false)) ui.Open(Page::kStart);
 }
 
@@ -342,7 +342,7 @@ std::string WebApp::SuspendView() {
                     {"start-us", view_start.at},
                     {"start-moves", view_start.move_count},
                     {"start-open", IsCoursePage(ui.page)},
-                    {"settings", app::session::SettingsText(ui)}};
+                    {"settings", app::core::SettingsText(ui)}};
     if (const auto link = LinkToCurrentState(workspace.saved_run()); link.ok())
         state["link"] = FormatLink(link.value());
     return app::ToJsonLine(state);
@@ -548,7 +548,7 @@ EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
 // a tool without an address, a side run or a scene.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
     const render::views::UiState& ui = web_app->ui;
-    const app::session::LessonPlayer& lesson = web_app->workspace.run().lesson();
+    const app::core::LessonPlayer& lesson = web_app->workspace.run().lesson();
     const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().page == Page::kRules;
     return ui.page > Page::kRules || !ui.dialogs.empty() || ShowsPopup() ||
            (ui.page == Page::kRun && lesson.has_origin() && !is_run_of_rules);
@@ -570,7 +570,7 @@ EMSCRIPTEN_KEEPALIVE void close_top() {
 
 // Returns the result of `AddressOf`. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* address() {
-    web_app->returned_string = app::session::AddressOf(web_app->workspace, web_app->ui);
+    web_app->returned_string = app::core::AddressOf(web_app->workspace, web_app->ui);
     return web_app->returned_string.c_str();
 }
 
@@ -589,7 +589,7 @@ EMSCRIPTEN_KEEPALIVE bool has_new_progress() {
 EMSCRIPTEN_KEEPALIVE const char* merge_progress(const char* path) {
     const auto shared = app::ReadWholeFile(path);
     web_app->returned_string =
-        app::session::MergeProgress(web_app->ui.progress, shared.ok() ? shared.value() : "");
+        app::core::MergeProgress(web_app->ui.progress, shared.ok() ? shared.value() : "");
     web_app->shared_clock = web_app->ui.progress.clock;
     web_app->loop->Wake();
     return web_app->returned_string.c_str();
@@ -642,7 +642,7 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    const app::session::Workspace& workspace = web_app->workspace;
+    const app::core::Workspace& workspace = web_app->workspace;
     // While the browser's storage fails, even a written file is only in memory.
     return app::shell::QuestionBeforeQuit(workspace, web_app->ui).has_value() ||
            (!workspace.save_error().empty() && workspace.autosaves().has_kept_any());
@@ -701,7 +701,7 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     web_app->loop->Wake();
     // Finish earlier work first.
     web_app->workspace.FinishWork();
-    app::session::JsonDriver drive(
+    app::core::JsonDriver drive(
         web_app->workspace.run().history(),
         [](const raft::sim::Command& command) { return web_app->workspace.Do(command); });
     web_app->returned_string = app::ToJsonLine(drive.Answer(line));
@@ -740,9 +740,9 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     // Discard the time since the last frame, which would cut the animation short.
     web_app->loop->Draw();
     web_app->loop->Wake();
-    return forward != 0 ? app::session::ClickForward(web_app->workspace, web_app->view_link,
-                                                     web_app->view_start)
-                        : app::session::ClickBack(web_app->workspace, web_app->view_start);
+    return forward != 0 ? app::core::ClickForward(web_app->workspace, web_app->view_link,
+                                                  web_app->view_start)
+                        : app::core::ClickBack(web_app->workspace, web_app->view_start);
 }
 
 // Whether a text field, menu, dialog or page other than the start page is open, which needs the

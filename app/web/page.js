@@ -449,7 +449,7 @@ canvas.addEventListener('touchend', event => event.cancelable && event.preventDe
 
 // ---- The address and the history ----
 //
-// The address names what is on screen (app/session/workspace/address.h). Each page of a lesson has an entry
+// The address names what is on screen (app/core/workspace/address.h). Each page of a lesson has an entry
 // in the history. Any other script has one for all its pages, and so has a lesson that was opened on
 // top of another run, so that Back returns as Escape does. The state of an entry has its `index`,
 // `isOwn` if the program has written its address, and the `tool` that covers what the address names.

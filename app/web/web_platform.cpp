@@ -9,12 +9,12 @@
 #include <string>
 #include <utility>
 
+#include "app/core/scripts/assets.h"
+#include "app/core/storage/export_paths.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure.h"
 #include "app/export/figures/slides.h"
 #include "app/os/files.h"
-#include "app/session/scripts/assets.h"
-#include "app/session/storage/export_paths.h"
 
 namespace app::web {
 
@@ -50,13 +50,13 @@ void LendFonts() {
                   {"fonts/Inter-SemiBold.ttf", "Inter", 600},
                   {"fonts/Mono-Regular.ttf", "JetBrains Mono", 400}};
     for (const auto& font : kFonts) {
-        const auto bytes = session::FindAsset(font.path);
+        const auto bytes = core::FindAsset(font.path);
         if (!bytes) continue;
         LendFont(font.family, font.weight, bytes->data(), static_cast<int>(bytes->size()));
     }
 }
 
-Result<Done> DownloadFigure(session::Run& run, const views::UiState& window_ui,
+Result<Done> DownloadFigure(core::Run& run, const views::UiState& window_ui,
                             const views::ExportRequest& request) {
     constexpr double kPixelsPerMillimetre = 300 / 25.4;
     const auto figure_result = exports::DrawRequestedFigure(run, window_ui, request);
@@ -76,9 +76,9 @@ Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& pa
     return Done{};
 }
 
-void RecordCanvas(const session::Run& run, views::UiState& ui, views::RecordVideo request) {
+void RecordCanvas(const core::Run& run, views::UiState& ui, views::RecordVideo request) {
     if (!request.starts) {
-        const std::string path = session::UnusedPath(run.script().title.english(), "", ".webm");
+        const std::string path = core::UnusedPath(run.script().title.english(), "", ".webm");
         EndCanvasRecording(path.c_str());
         ui.recording_state = views::Recording::kOff;
         ui.toast_text = raft::FormatText(_("Saved as {path}"), {{"path", path}}).In(ui.language);

@@ -173,18 +173,18 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     constexpr float kIntervalSeconds = 0.5F;
     auto& state = view.ViewState<HtmlPageState>();
     state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
-    const bool is_session = view.ui.page == Page::kRun;
+    const bool shows_run = view.ui.page == Page::kRun;
     // Nobody can read a table that changes in every frame.
     const float fraction = view.app_state.scrubber.fraction;
     const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
                              std::exchange(state.scrubber_fraction, fraction) != fraction;
-    if (is_session && (view.app_state.playing || IsAdvancing(view) || is_scrubbed) && !has_input &&
+    if (shows_run && (view.app_state.playing || IsAdvancing(view) || is_scrubbed) && !has_input &&
         state.seconds_since_text_view < kIntervalSeconds) {
         view.ui.needs_another_frame = true;
         return;
     }
     state.seconds_since_text_view = 0;
-    if (is_session) {
+    if (shows_run) {
         WritePicture(view, html);
         WriteActions(view, html);
         WriteRecentEvents(view, html);

@@ -122,7 +122,7 @@ struct AppState {
     std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
         return FigurePreview();
     };
-    // These two are `PanelAt` and `SummaryFigureOf` in app/session/runs/export_script.h.
+    // These two are `PanelAt` and `SummaryFigureOf` in app/core/runs/export_script.h.
     std::function<FigureMoment(raft::sim::Position, const std::string&)> panel_at =
         [](raft::sim::Position position, const std::string&) { return FigureMoment{position}; };
     std::function<SummaryFigure()> summary_figure = [] { return SummaryFigure(); };

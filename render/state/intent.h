@@ -57,7 +57,7 @@ constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
     return true;
 }
 
-// ---- Intents for the workspace (app/session/workspace/workspace_intents.cpp) ----
+// ---- Intents for the workspace (app/core/workspace/workspace_intents.cpp) ----
 
 // Parses and runs one line of the command language.
 struct RunCommandText {
@@ -213,7 +213,7 @@ using WorkspaceIntent =
                  OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest, GoToSlide,
                  GiveAnswer, WatchRun, ScrubPage, Quit>;
 
-// ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
+// ---- Intents for the analyses (app/core/runs/analyses.cpp) ----
 
 // Starts `AnalysisJobs::model_check`, which runs until the model checker is closed.
 struct StartModelCheck {
@@ -353,7 +353,7 @@ struct SummaryFigure {
 };
 
 // Describes a file to export: normally a figure or a clip of the run, which is drawn from a script
-// that replays the run (app/session/runs/export_script.h).
+// that replays the run (app/core/runs/export_script.h).
 struct ExportRequest {
     ExportOptions options{};
     // The bookmarks of that script, in order.

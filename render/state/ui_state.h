@@ -155,7 +155,7 @@ struct UiState {
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
 
-    // ---- Persisted across launches (app/session/storage/settings.h) ----
+    // ---- Persisted across launches (app/core/storage/settings.h) ----
 
     ThemeKind theme = ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
@@ -171,7 +171,7 @@ struct UiState {
     bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
 
     raft::course::StudentProgress progress{};
-    std::string last_shown{};  // What the next start resumes; see app/session/workspace/start.h.
+    std::string last_shown{};  // What the next start resumes; see app/core/workspace/start.h.
     // The state editor's table: its first index, then the cells and the role of each row. Empty if
     // it is the initial example.
     std::vector<std::string> state_editor_cells{};

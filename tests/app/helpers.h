@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/scripts/json.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/workspace.h"
+#include "app/core/scripts/json.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/workspace.h"
 #include "raft/explain/facts/fact_log.h"
 #include "raft/explain/summary/summary.h"
 #include "raft/sim/cluster/cluster.h"
@@ -22,15 +22,15 @@ namespace app {
 using Lines = std::vector<std::string>;
 
 // Parses `text` as a script. Fails the test on a syntax error.
-inline session::LoadedScript ScriptOf(std::string_view text) {
-    auto loaded = session::LoadScriptText("test.raft", text);
+inline core::LoadedScript ScriptOf(std::string_view text) {
+    auto loaded = core::LoadScriptText("test.raft", text);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     return loaded.value();
 }
 
-// Returns a session that has run `script` to its end. Fails the test if the script fails.
-inline session::Workspace PlayedToEnd(std::string_view script) {
-    session::Workspace workspace(ScriptOf(script));
+// Returns a run that has run `script` to its end. Fails the test if the script fails.
+inline core::Workspace PlayedToEnd(std::string_view script) {
+    core::Workspace workspace(ScriptOf(script));
     workspace.saved_run().document().FinishScript();
     const std::string problem =
         workspace.saved_run().document().script_problem()
@@ -42,8 +42,8 @@ inline session::Workspace PlayedToEnd(std::string_view script) {
 
 constexpr raft::sim::Micros kFrame = 16'666;
 
-// Plays the session for `length`, in frames of 1/60 s.
-inline void PlayFor(session::Workspace& workspace, raft::sim::Micros length) {
+// Plays the run for `length`, in frames of 1/60 s.
+inline void PlayFor(core::Workspace& workspace, raft::sim::Micros length) {
     workspace.run().document().Play();
     for (raft::sim::Micros passed = 0; passed < length; passed += kFrame) {
         workspace.Advance(std::min(kFrame, length - passed));
@@ -58,7 +58,7 @@ inline std::string Joined(const Lines& lines) {
 
 // Returns the cluster's state as one line of JSON, for comparing runs.
 inline std::string StateOf(const raft::sim::Cluster& cluster) {
-    return ToJsonLine(session::StateJson(cluster));
+    return ToJsonLine(core::StateJson(cluster));
 }
 
 // Returns the cluster's state at the end of each branch.
@@ -73,17 +73,17 @@ inline Lines EndsOf(raft::sim::History& history) {
     return lines;
 }
 
-// Returns the session's recorded events, one line of JSON each.
-inline Lines EventsOf(const session::Workspace& workspace) {
+// Returns the run's recorded events, one line of JSON each.
+inline Lines EventsOf(const core::Workspace& workspace) {
     Lines lines;
     for (raft::sim::EventId id = 1; id <= workspace.saved_run().cluster().last_event(); ++id) {
         const auto* event = workspace.saved_run().document().recent_events().Find(id);
-        if (event != nullptr) lines.push_back(ToJsonLine(session::EventJson(*event)));
+        if (event != nullptr) lines.push_back(ToJsonLine(core::EventJson(*event)));
     }
     return lines;
 }
 
-inline void SaveRun(session::Workspace& workspace, const std::string& path) {
+inline void SaveRun(core::Workspace& workspace, const std::string& path) {
     REQUIRE(workspace.SaveAs(path).ok());
 }
 

@@ -5,14 +5,14 @@
 #include <string>
 #include <string_view>
 
-#include "app/session/runs/drive.h"
+#include "app/core/runs/drive.h"
 
 namespace app::drive_bench {
 
 namespace {
 
 void JumpForward(benchmark::State& state) {
-    session::JsonDriver drive;
+    core::JsonDriver drive;
     for (const char* const line :
          {"cluster 5 extended", "run until leader", "load 300/s", "run 10s", "run 10s"}) {
         (void)drive.Answer(line);

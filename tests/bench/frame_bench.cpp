@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <string>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/workspace.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/workspace.h"
 #include "app/shell/frame.h"
 #include "imgui.h"
 #include "render/state/view_kinds.h"
@@ -24,9 +24,9 @@ const char* const kCrowd =
     "run until leader\nload 150/s\nrun 1s\n";
 
 void Frames(benchmark::State& state, const char* script, render::views::UiState ui) {
-    auto loaded = app::session::LoadScriptText("bench.raft", script);
+    auto loaded = app::core::LoadScriptText("bench.raft", script);
     if (!loaded.ok()) return state.SkipWithError(loaded.error().english().c_str());
-    app::session::Workspace workspace(loaded.value());
+    app::core::Workspace workspace(loaded.value());
     workspace.run().document().FinishScript();
     workspace.run().document().Play();
     const NullBackend screen(1920, 1080);
@@ -95,7 +95,7 @@ void FrameWithAllPanelsOf51(benchmark::State& state) {
 // returns for the frame's number and that duration.
 template <class IntentOf>
 void FramesAfter(benchmark::State& state, IntentOf intent_of) {
-    app::session::Workspace workspace(app::session::LoadScriptText("bench.raft", kFive).value());
+    app::core::Workspace workspace(app::core::LoadScriptText("bench.raft", kFive).value());
     const raft::Micros duration = state.range(0) * raft::sim::kSecond;
     workspace.run().document().SkipTo(duration);
     const NullBackend screen(1920, 1080);

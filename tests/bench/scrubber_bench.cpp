@@ -7,9 +7,9 @@
 #include <ctime>
 #include <string>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
-#include "app/session/workspace/workspace.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
+#include "app/core/workspace/workspace.h"
 #include "app/shell/frame.h"
 #include "imgui.h"
 #include "render/state/html_state.h"
@@ -31,7 +31,7 @@ void DragAgainstPlay(benchmark::State& state, const char* lesson_id, bool writes
     FrameCost playing;
     FrameCost dragging;
     for (auto _ : state) {
-        app::session::Workspace workspace(app::session::LoadScript(lesson_id).value());
+        app::core::Workspace workspace(app::core::LoadScript(lesson_id).value());
         workspace.Narrate();
         render::views::UiState ui;
         ui.view_state.Of<render::views::HtmlPage>().is_enabled = writes_html;

@@ -18,8 +18,8 @@ calls() {
     grep -qF -- "$2" <(nm -C "$build/$1") || fail "$1 does not use $3: it has no symbol $2."
 }
 calls render/widgets/librender_widgets.a ImGui::GetIO "Dear ImGui"
-calls app/session/libapp.a glfwCreateWindow GLFW
-calls app/session/libapp.a gladLoadGL glad
+calls app/core/libapp.a glfwCreateWindow GLFW
+calls app/core/libapp.a gladLoadGL glad
 calls libimgui_backends.a glad_glDrawElements glad
 calls app/os/libapp_os.a spdlog::logger spdlog
 

@@ -44,11 +44,11 @@ constexpr Ban kBans[] = {
     {"render/", "<chrono>",    "a frame depends on the cluster, not on when it is drawn"},
     {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
     {"render/", "imported_trace", "a view asks what the cluster knows and permits, not its origin"},
-    {"app/lab_tester/",   "\"app/session/",   "the tester does not depend on the open document"},
+    {"app/lab_tester/",   "\"app/core/",   "the tester does not depend on the open document"},
     {"raft/verify/",    "\"raft/json_trace/", "searches run only simulated clusters"},
     {"raft/course/",    "\"raft/json_trace/", "lessons run only simulated clusters"},
-    {"app/session/",    "imgui",            "only app/shell and above use Dear ImGui"},
-    {"app/session/",    "ImGui",            "only app/shell and above use Dear ImGui"},
+    {"app/core/",    "imgui",            "only app/shell and above use Dear ImGui"},
+    {"app/core/",    "ImGui",            "only app/shell and above use Dear ImGui"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
     {"app/",    "AddCircle",   "drawing goes through render::Canvas"},
     {"",        "FIX" "ME",    "finish it before it is merged"},
@@ -101,7 +101,7 @@ constexpr std::string_view kLayers[] = {
     "render/actions", "render/panels", "render/course", "render/dialogs", "render/pages",
     "render/html", "render/screen",
     "app/os",
-    "app/session/scripts", "app/session/storage", "app/session/runs", "app/session/workspace",
+    "app/core/scripts", "app/core/storage", "app/core/runs", "app/core/workspace",
     "app/shell", "app/export", "app/lab_tester", "app/cli", "app/desktop", "app/web",
 };
 // clang-format on

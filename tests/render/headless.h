@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/runs/analyses.h"
+#include "app/core/runs/analyses.h"
 #include "imgui.h"
 #include "raft/explain/captions/step_caption.h"
 #include "render/picture/ring/ring_layout.h"
@@ -35,7 +35,7 @@ class HeadlessScreen {
     raft::explain::StepCaption step{};
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
-    app::session::Analyses analyses{};
+    app::core::Analyses analyses{};
 
     // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
     // the focus.

@@ -25,7 +25,7 @@ constexpr const char* kCluster =
     "heartbeat S1\nrun 5ms\n";
 
 struct Window {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 
@@ -157,7 +157,7 @@ TEST_CASE("acting: a drag cuts links, and performs the step if it cuts the reque
         const Vec2 a = Lerp(window.ServerCenter(1), window.ServerCenter(2), 0.4F);
         const Vec2 b = Lerp(window.ServerCenter(1), window.ServerCenter(3), 0.4F);
         window.Drag(Lerp(a, b, -0.8F), Lerp(a, b, 1.8F));
-        const session::Run& visible = window.workspace.run();
+        const core::Run& visible = window.workspace.run();
         CHECK(visible.cluster().network().cut_links().size() == 4);
         CHECK(visible.narration().has_left_page() == (action == "isolate S2"));
         CHECK((window.page().text.english() == "Done.") == (action != "isolate S2"));

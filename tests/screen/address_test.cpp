@@ -1,7 +1,7 @@
 // Tests the addresses of the web app, and the progress that its tabs share.
 //
 // tests/web/page.js tests the same in a browser, with its history and storage.
-#include "app/session/workspace/address.h"
+#include "app/core/workspace/address.h"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/scripts/link.h"
-#include "app/session/scripts/scenarios.h"
+#include "app/core/scripts/link.h"
+#include "app/core/scripts/scenarios.h"
 #include "raft/base/text.h"
 #include "tests/screen/input_driver.h"
 
@@ -33,7 +33,7 @@ say "Two are."
 )";
 
 struct Tab {
-    session::Workspace workspace{session::LoadBuiltin(session::kDefaultScenario).value()};
+    core::Workspace workspace{core::LoadBuiltin(core::kDefaultScenario).value()};
     views::UiState ui{.reduced_motion = true};
     InputDriver driver{workspace, ui};
 
@@ -44,14 +44,14 @@ struct Tab {
         driver.DrawFrame(0);
     }
     void Open(const std::string& link, bool is_revisit = false) {
-        session::OpenLink(workspace, ui, link, {.is_for_student = true, .is_revisit = is_revisit});
+        core::OpenLink(workspace, ui, link, {.is_for_student = true, .is_revisit = is_revisit});
         Settle();
     }
     void Do(const views::WorkspaceIntent& intent) {
         workspace.Apply(intent);
         Settle();
     }
-    [[nodiscard]] std::string Address() const { return session::AddressOf(workspace, ui); }
+    [[nodiscard]] std::string Address() const { return core::AddressOf(workspace, ui); }
     [[nodiscard]] const auto& Answers() const {
         return workspace.saved_run().lesson().lesson_runner().answers();
     }
@@ -113,7 +113,7 @@ TEST_CASE("address: it neither finishes a lesson nor counts as an attempt") {
 }
 
 TEST_CASE("address: it stops at an assignment's first open question, until any tab has answered") {
-    const std::string link = session::FormatLink({.embedded_script = kAssignment});
+    const std::string link = core::FormatLink({.embedded_script = kAssignment});
     raft::course::StudentProgress progress;
     {
         Tab tab;
@@ -137,7 +137,7 @@ TEST_CASE("address: it stops at an assignment's first open question, until any t
     }
     SUBCASE("a changed lesson does not") {
         const std::string changed = raft::ReplaceAll(kAssignment, "cluster 3", "cluster 5");
-        other.Open(session::FormatLink({.embedded_script = changed, .page = 3}));
+        other.Open(core::FormatLink({.embedded_script = changed, .page = 3}));
         CHECK(other.workspace.saved_run().narration().page == 2);
         CHECK(other.Answers().empty());
     }
@@ -163,7 +163,7 @@ TEST_CASE("address: an answer on the page that it names moves the student's plac
 }
 
 TEST_CASE("address: it stops at the first of the questions to a played server") {
-    const std::string link = session::FormatLink(
+    const std::string link = core::FormatLink(
         {.embedded_script = "# lesson: X\ncluster 3\ntimeout S1\nrun 100ms\nput x 1 to S1\n"
                             "be S3\nrun 80ms\nput x 2 to S1\nrun 80ms\ndone\nsay \"The end.\"\n"});
     Tab tab;
@@ -176,8 +176,8 @@ TEST_CASE("address: it stops at the first of the questions to a played server") 
 TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too many in its task") {
     Tab tab;
     tab.Open("#figure-8");
-    const std::string_view text = *session::FindScenario(kLessonId);
-    tab.workspace.Open(session::OpenScriptText("homework.raft", text));
+    const std::string_view text = *core::FindScenario(kLessonId);
+    tab.workspace.Open(core::OpenScriptText("homework.raft", text));
     tab.workspace.run().GoToPage(12);
     REQUIRE(tab.workspace.saved_run().lesson().lesson_runner().waits_for_action());
     tab.Open(tab.Address(), /*is_revisit=*/true);

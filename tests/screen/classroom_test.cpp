@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <string>
 
-#include "app/session/runs/run_text.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/shell/frame.h"
-#include "tests/app/session_fixtures.h"
+#include "tests/app/workspace_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -17,13 +17,13 @@ namespace app::classroom_test {
 namespace {
 
 struct Classroom {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.theme = render::ThemeKind::kProjector};
     InputDriver driver{workspace, ui};
 
     // With `page` 0, the narration is not started.
     Classroom(const char* scenario, std::size_t page)
-        : workspace(session::LoadScript(scenario).value()) {
+        : workspace(core::LoadScript(scenario).value()) {
         if (page > 0) workspace.run().GoToPage(page);
         Wait(3);
     }
@@ -111,7 +111,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
     const auto height = [](const std::string& head, render::ThemeKind theme) {
         Classroom room("leader-crash", 1);
         room.workspace.Open(
-            session::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
+            core::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
         room.ui.theme = theme;
         room.Wait(3);
         float tallest = 0;

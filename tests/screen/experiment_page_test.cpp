@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/open_script.h"
-#include "app/session/workspace/run_links.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/open_script.h"
+#include "app/core/workspace/run_links.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "tests/screen/frame_text.h"
@@ -18,7 +18,7 @@ namespace app::experiment_page_test {
 namespace {
 
 struct ExperimentFixture {
-    session::Workspace workspace{session::LoadScript("split-vote").value()};
+    core::Workspace workspace{core::LoadScript("split-vote").value()};
     views::UiState ui{};
     InputDriver driver;
 
@@ -71,8 +71,8 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
 
 TEST_CASE("experiment page: every experiment link in a scenario parses") {
     int links = 0;
-    for (const auto& scenario : session::Scenarios()) {
-        const session::LoadedScript loaded = session::LoadScript(scenario.id).value();
+    for (const auto& scenario : core::Scenarios()) {
+        const core::LoadedScript loaded = core::LoadScript(scenario.id).value();
         for (const auto& line : loaded.script.lines) {
             const auto* const link = line.command.As<raft::sim::LessonLink>();
             if (link == nullptr) continue;
@@ -101,9 +101,8 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
     fixture.Click(ExperimentFixture::PlaceOf("Servers") + render::Vec2{4, 18});
     CHECK(fixture.ui.toast_text.starts_with("at least one server must be up"));
     views::UiState other;
-    session::ApplyLinkAppearance(
-        session::ParseLink(
-            session::FormatLink({.experiment_arguments = fixture.ui.experiment_arguments}))
+    core::ApplyLinkAppearance(
+        core::ParseLink(core::FormatLink({.experiment_arguments = fixture.ui.experiment_arguments}))
             .value(),
         other);
     CHECK(other.page == views::Page::kExperiments);

@@ -9,15 +9,15 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
+#include "app/core/runs/export_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/storage/settings.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/output_files.h"
 #include "app/export/figures/slides.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/storage/settings.h"
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
@@ -106,7 +106,7 @@ struct ExportFixture {
 
     const std::filesystem::path previous_folder = std::filesystem::current_path();
     const exports::TemporaryFolder folder;
-    session::Workspace workspace = PlayedToEnd(kPartition);
+    core::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
     InputDriver driver{workspace, ui, {1600, 900}};
     std::string command;
@@ -197,7 +197,7 @@ TEST_CASE_FIXTURE(ExportFixture,
                   "export: slides have the edited panels, with marks that are not red") {
     views::ExportRequest request{
         .options = {.output_path = "deck.pdf"},
-        .moments = session::SummaryFigureOf(workspace.run(), ui.language).moments,
+        .moments = core::SummaryFigureOf(workspace.run(), ui.language).moments,
         .is_slide_deck = true};
     request.moments.at(0).caption = "My own words.";
     REQUIRE(exports::DesktopPlatform().save_figure(workspace.run(), ui, request).ok());
@@ -216,7 +216,7 @@ TEST_CASE_FIXTURE(ExportFixture,
 }
 
 TEST_CASE("export: the diagram of a captioned panel begins at the previous panel") {
-    session::Workspace workspace = PlayedToEnd(
+    core::Workspace workspace = PlayedToEnd(
         "cluster 3\ntimeout S1\nrun 30ms\nput x 1 to S1\nrun 30ms\nbookmark \"a\"\n"
         "run 10ms\ncrash S1\nbookmark \"b\" title \"Crash\" caption \"S1 crashed.\"\n");
     views::UiState ui;
@@ -309,7 +309,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: in HTML, two sliders set the time axis
 }
 
 TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figure lacks") {
-    session::Workspace workspace = PlayedToEnd(
+    core::Workspace workspace = PlayedToEnd(
         "cluster 2\ngiven S1 term 2 log [1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 2:x=1 "
         "2:y=123]\ntimeout S1\nrun 100ms\n");
     views::UiState ui{.figure_width_mm = 88.9F};
@@ -373,15 +373,15 @@ TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is
     Click("Replace");
     CHECK(ui.last_export_path.ends_with("raftarium-split-3.svg"));
     views::UiState next_launch;
-    CHECK(session::ApplySettings(session::SettingsText(ui), next_launch).empty());
+    CHECK(core::ApplySettings(core::SettingsText(ui), next_launch).empty());
     CHECK(next_launch.figure_extension == ".svg");
     CHECK(next_launch.figure_width_mm == ui.figure_width_mm);
 }
 
 TEST_CASE("export: a figure shows the state on screen, on the pages of every built-in script") {
     const views::UiState ui;
-    for (const session::Scenario& scenario : session::Scenarios()) {
-        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+    for (const core::Scenario& scenario : core::Scenarios()) {
+        core::Workspace workspace(core::LoadBuiltin(scenario.id).value());
         (void)workspace.run().GoToPage(5);
         const views::ExportRequest request{
             .options = {.figure = {{.times = {{.kind = views::TimeSpec::Kind::kBookmark}}}}},
@@ -389,8 +389,8 @@ TEST_CASE("export: a figure shows the state on screen, on the pages of every bui
         auto replay = exports::WorkspaceFor(workspace.run(), ui, request);
         REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ",
                         replay.ok() ? "" : replay.error().english());
-        const session::TimeSpec here = session::ParseTimeSpec("bookmark:a").value();
-        REQUIRE_MESSAGE(session::GoToTime(replay.value().run(), here).ok(), scenario.id);
+        const core::TimeSpec here = core::ParseTimeSpec("bookmark:a").value();
+        REQUIRE_MESSAGE(core::GoToTime(replay.value().run(), here).ok(), scenario.id);
         CHECK_MESSAGE(
             (StateOf(replay.value().run().cluster()) == StateOf(workspace.run().cluster())),
             scenario.id);
@@ -446,7 +446,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: Copy image runs the desktop's tool, or
 #endif
 
 TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
-    session::Workspace workspace = PlayedToEnd(kPartition);
+    core::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
@@ -456,7 +456,7 @@ TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
 }
 
 TEST_CASE("screenshot: the captured frame has no menu and no toast") {
-    session::Workspace workspace = PlayedToEnd(kPartition);
+    core::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;
     InputDriver driver{workspace, ui};
     driver.DrawFrame();

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/workspace/workspace.h"
+#include "app/core/workspace/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app {
@@ -18,7 +18,7 @@ struct GalleryPage {
     std::string name{};        // "dock-terms"; also names its screenshot.
     std::string scenario{};    // Played to its end,
     raft::sim::Micros at = 0;  // or to this time if it is not 0.
-    std::function<void(session::Workspace& workspace, views::UiState& ui)> open{};
+    std::function<void(core::Workspace& workspace, views::UiState& ui)> open{};
 };
 
 [[nodiscard]] std::vector<GalleryPage> Gallery();

@@ -17,7 +17,7 @@ using raft::sim::kMillisecond;
 using views::UiState;
 using views::ViewKind;
 
-void Do(session::Workspace& workspace, const char* command) {
+void Do(core::Workspace& workspace, const char* command) {
     workspace.Apply(views::RunCommandText{command});
 }
 
@@ -44,12 +44,12 @@ void AddViews(std::vector<GalleryPage>& pages) {
             ui.picture.selected_target = {TargetKind::kServer, 0, 0};
         };
         pages.push_back({std::string("dock-") + one.name, one.scenario, one.at,
-                         [=](session::Workspace&, UiState& ui) {
+                         [=](core::Workspace&, UiState& ui) {
                              select(ui);
                              ui.dock_view = view;
                          }});
         pages.push_back({std::string("stage-") + one.name, one.scenario, one.at,
-                         [=](session::Workspace&, UiState& ui) {
+                         [=](core::Workspace&, UiState& ui) {
                              select(ui);
                              ui.dock_view = views::ViewById("ring");
                              ui.stage_view = view;
@@ -62,10 +62,10 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         pages.push_back({name, scenario, 0, open});
     };
     const auto dialog = [](views::Dialog kind) {
-        return [kind](session::Workspace&, UiState& ui) { ui.Open(kind); };
+        return [kind](core::Workspace&, UiState& ui) { ui.Open(kind); };
     };
     add("start", "first-election",
-        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kStart); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kStart); });
     add("palette", "first-election", dialog(views::Dialog::kPalette));
     add("actions", "first-election", dialog(views::Dialog::kMainMenu));
     add("open", "first-election", dialog(views::Dialog::kOpen));
@@ -74,8 +74,8 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("legend", "leader-crash", dialog(views::Dialog::kLegend));
     add("scenarios", "first-election",
-        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kScenarios); });
-    add("branches", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kScenarios); });
+    add("branches", "leader-crash", [](core::Workspace& workspace, UiState& ui) {
         Do(workspace, "bookmark \"the crash\"");
         Do(workspace, "goto start");
         Do(workspace, "crash S2");
@@ -85,7 +85,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("figure", "leader-crash", dialog(views::Dialog::kExport));
     add("bookmark", "leader-crash", dialog(views::Dialog::kBookmark));
     const auto evidence = [](raft::Property property) {
-        return [=](session::Workspace&, UiState& ui) {
+        return [=](core::Workspace&, UiState& ui) {
             ui.evidence_property = property;
             ui.Open(views::Dialog::kEvidence);
         };
@@ -94,7 +94,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("evidence-violated", "bug-count-old-terms", evidence(raft::Property::kStateMachineSafety));
     add("evidence-clash", "bug-read-own-state", evidence(raft::Property::kLinearizability));
     add("evidence-stale", "stale-read", evidence(raft::Property::kLinearizability));
-    add("edit", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
+    add("edit", "leader-crash", [](core::Workspace& workspace, UiState& ui) {
         Do(workspace, "pause S2");
         ui.picture.selected_target = {TargetKind::kServer, 1, 0};
         ApplyToUiState(ui, views::EditDisk{1});
@@ -105,24 +105,24 @@ void AddTools(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, auto open) {
         pages.push_back({name, scenario, 0, open});
     };
-    add("experiments", "first-election", [](session::Workspace&, UiState& ui) {
+    add("experiments", "first-election", [](core::Workspace&, UiState& ui) {
         ApplyToUiState(ui, views::ShowExperiment{"failover loss 0%,20% prevote on runs 20"});
     });
-    add("model-checker", "first-election", [](session::Workspace& workspace, UiState& ui) {
+    add("model-checker", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "timeout S1", "run 200ms", "put x 1", "run 200ms"})
             Do(workspace, line);
         ui.Open(views::Page::kModelChecker);
     });
     add("editor", "first-election",
-        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
-    add("editor-unreachable", "first-election", [](session::Workspace& workspace, UiState& ui) {
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
+    add("editor-unreachable", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "given S1 term 3 log [1 2]",
                                  "given S2 term 3 log [1 2]", "given S3 term 3 log [1 3]"})
             Do(workspace, line);
         ApplyToUiState(ui, views::ReconstructCluster{});
     });
     // The editor opens with the state of a drawing.
-    add("editor-impossible", "first-election", [](session::Workspace& workspace, UiState& ui) {
+    add("editor-impossible", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line :
              {"cluster 3", "given S1 term 3 first 10 log [1:add 3:mov] role leader draw-only",
               "given S2 term 3 first 10 log [1:add _ 3] commit 10",
@@ -135,7 +135,7 @@ void AddTools(std::vector<GalleryPage>& pages) {
 void AddRevision(std::vector<GalleryPage>& pages) {
     static const raft::course::MockExam kExam = raft::course::MakeMockExam(1, {});
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
-        pages.push_back({name, "first-election", 0, [=](session::Workspace&, UiState& ui) {
+        pages.push_back({name, "first-election", 0, [=](core::Workspace&, UiState& ui) {
                              ui.Open(views::Page::kMockExam);
                              ui.mock_exam = kExam;
                              for (auto& selection : ui.mock_exam.selected_choices)
@@ -148,7 +148,7 @@ void AddRevision(std::vector<GalleryPage>& pages) {
     add_exam("revision-explanation", 4, true);
     add_exam("revision-score", kExam.questions.size(), true);
     pages.push_back(
-        {"revision-note", "first-election", 0, [](session::Workspace& workspace, UiState&) {
+        {"revision-note", "first-election", 0, [](core::Workspace& workspace, UiState&) {
              for (const char* command :
                   {"isolate S5", "put x 1", "run 100ms", "get x from S5 mode local", "run 100ms"})
                  Do(workspace, command);
@@ -157,7 +157,7 @@ void AddRevision(std::vector<GalleryPage>& pages) {
 
 void AddMenus(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, Target target, render::Vec2 at) {
-        pages.push_back({name, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
+        pages.push_back({name, "leader-crash", 0, [=](core::Workspace&, UiState& ui) {
                              ui.picture.menu_target = target;
                              ui.picture.menu_position = at;
                          }});
@@ -168,7 +168,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     add("menu-ring", {TargetKind::kRing, 0, 0}, {500, 300});
     for (const auto& one : {std::pair{"menu-partition", views::MenuPage::kPartition},
                             std::pair{"menu-members", views::MenuPage::kMembers}}) {
-        pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
+        pages.push_back({one.first, "leader-crash", 0, [=](core::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().page = one.second;
                              ui.picture.menu_target = {TargetKind::kRing, 0, 0};
                              ui.picture.menu_position = {300, 100};
@@ -177,7 +177,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
                             std::pair{"options-clients", views::MenuPage::kClientOptions},
                             std::pair{"options-protocol", views::MenuPage::kProtocolOptions}}) {
-        pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
+        pages.push_back({one.first, "leader-crash", 0, [=](core::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().options_tab = one.second;
                              ui.Open(views::Dialog::kOptions);
                          }});
@@ -188,59 +188,58 @@ void AddStage(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, raft::sim::Micros at, auto open) {
         pages.push_back({name, scenario, at, open});
     };
-    const auto nothing = [](session::Workspace&, UiState&) {};
-    add("main", "figure-8", 0, [](session::Workspace&, UiState& ui) {
+    const auto nothing = [](core::Workspace&, UiState&) {};
+    add("main", "figure-8", 0, [](core::Workspace&, UiState& ui) {
         ui.picture.selected_target = {TargetKind::kServer, 0, 0};
     });
     add("lesson", "lesson-13-deposed-leader", 1,
-        [](session::Workspace& workspace, UiState&) { workspace.run().GoToPage(2); });
-    add("course-missed", "lesson-01-leader-election", 1,
-        [](session::Workspace& workspace, UiState&) {
-            workspace.run().GoToPage(1);
-            for (int i = 0; i < 50 && workspace.saved_run().narration().choices.empty(); ++i)
-                workspace.Apply(views::PageRequest{});
-            workspace.Apply(views::GiveAnswer{0});
-            for (int i = 0; i < 50 && workspace.origin() != nullptr; ++i)
-                workspace.Apply(views::PageRequest{});
-        });
-    add("rules", "leader-crash", 0, [](session::Workspace&, UiState& ui) {
+        [](core::Workspace& workspace, UiState&) { workspace.run().GoToPage(2); });
+    add("course-missed", "lesson-01-leader-election", 1, [](core::Workspace& workspace, UiState&) {
+        workspace.run().GoToPage(1);
+        for (int i = 0; i < 50 && workspace.saved_run().narration().choices.empty(); ++i)
+            workspace.Apply(views::PageRequest{});
+        workspace.Apply(views::GiveAnswer{0});
+        for (int i = 0; i < 50 && workspace.origin() != nullptr; ++i)
+            workspace.Apply(views::PageRequest{});
+    });
+    add("rules", "leader-crash", 0, [](core::Workspace&, UiState& ui) {
         ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
         ui.Open(views::Page::kRules);
     });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
-    add("unsaved", "bug-count-old-terms", 0, [](session::Workspace& workspace, UiState&) {
+    add("unsaved", "bug-count-old-terms", 0, [](core::Workspace& workspace, UiState&) {
         workspace.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
                                          "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
-    add("disruption", "first-election", 0, [](session::Workspace& workspace, UiState&) {
+    add("disruption", "first-election", 0, [](core::Workspace& workspace, UiState&) {
         for (const char* line :
              {"cluster 5", "timeout S1", "run 200ms", "remove S3", "run until S3 candidate"})
             Do(workspace, line);
     });
-    add("fork", "first-election", 0, [](session::Workspace& workspace, UiState&) {
+    add("fork", "first-election", 0, [](core::Workspace& workspace, UiState&) {
         for (const char* line :
              {"cluster 5", "timeout S1", "run 2s", "goto 600ms", "crash S1", "run 20ms", "put x 1"})
             Do(workspace, line);
     });
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
-    add("why", "split-vote", 0, [](session::Workspace& workspace, UiState& ui) {
+    add("why", "split-vote", 0, [](core::Workspace& workspace, UiState& ui) {
         const auto* event = workspace.saved_run().document().recent_events().last_major_event();
         if (event != nullptr) ui.why_event_id = event->id;
         ui.picture.selected_target = {TargetKind::kServer, 1, 0};
     });
     add("present", "leader-crash", 0,
-        [](session::Workspace&, UiState& ui) { ui.in_present_mode = true; });
+        [](core::Workspace&, UiState& ui) { ui.in_present_mode = true; });
     add("tools", "leader-crash", 0,
-        [](session::Workspace&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
     add("class-names", "leader-crash", 0,
-        [](session::Workspace&, UiState& ui) { ui.uses_classroom_names = true; });
+        [](core::Workspace&, UiState& ui) { ui.uses_classroom_names = true; });
     add("branch-list", "leader-crash", 0,
-        [](session::Workspace&, UiState& ui) { ui.Open(views::Dialog::kBranches); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Dialog::kBranches); });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {
         pages.push_back({std::string("many-") + (servers + 8), "first-election", 0,
-                         [=](session::Workspace& workspace, UiState&) {
+                         [=](core::Workspace& workspace, UiState&) {
                              Do(workspace, servers);
                              Do(workspace, "run 400ms");
                              Do(workspace, "load 100/s");

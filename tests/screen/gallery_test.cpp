@@ -12,10 +12,10 @@
 #include <random>
 #include <string>
 
+#include "app/core/runs/time_spec.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/runs/time_spec.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/ring/ring_scene.h"
@@ -42,9 +42,9 @@ std::string NameOf(const Look& look) {
 
 // Draws the page after its layout has settled.
 void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
-    auto script = session::LoadScript(page.scenario);
+    auto script = core::LoadScript(page.scenario);
     REQUIRE(script.ok());
-    session::Workspace workspace(std::move(script.value()));
+    core::Workspace workspace(std::move(script.value()));
     if (page.at > 0) {
         workspace.saved_run().document().SkipTo(page.at);
     } else {
@@ -122,20 +122,20 @@ TEST_CASE("gallery: the cluster's text never overlaps, in any scenario and with 
                           {{1280, 720}, render::ThemeKind::kProjector, kChinese},
                           {{390, 844}, render::ThemeKind::kLight, raft::Language::kEnglish},
                           {{390, 844}, render::ThemeKind::kDark, kChinese}};
-    std::vector<std::pair<std::string, session::LoadedScript>> scripts;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    std::vector<std::pair<std::string, core::LoadedScript>> scripts;
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         if (scenario.lesson_number.empty())
-            scripts.emplace_back(scenario.id, session::LoadScript(scenario.id).value());
+            scripts.emplace_back(scenario.id, core::LoadScript(scenario.id).value());
     }
     for (std::uint64_t seed = 1; seed <= 42; ++seed) {
         const std::string text = RandomRun(seed, 3 + seed % 7);
-        scripts.emplace_back(text, session::LoadedScript{.script = std::get<raft::sim::Script>(
-                                                             raft::sim::ParseScript(text))});
+        scripts.emplace_back(text, core::LoadedScript{.script = std::get<raft::sim::Script>(
+                                                          raft::sim::ParseScript(text))});
     }
     for (const Look& look : looks) {
         exports::OffscreenRenderer screen(look.size);
         for (const auto& [name, script] : scripts) {
-            session::Workspace workspace(script);
+            core::Workspace workspace(script);
             workspace.saved_run().document().FinishScript();
             views::UiState ui{
                 .theme = look.theme, .language = look.language, .reduced_motion = true};
@@ -158,7 +158,7 @@ TEST_CASE("window: it obeys name and hide, and shows a note at its bookmark only
     const auto script = raft::sim::ParseScript(
         "cluster 3\nname S1 \"Alpha\"\nhide S3\ntimeout S1\nrun 50ms\nnote S2 \"lagging\"\n"
         "bookmark \"here\"\nrun 50ms\n");
-    session::Workspace workspace({.script = std::get<raft::sim::Script>(script)});
+    core::Workspace workspace({.script = std::get<raft::sim::Script>(script)});
     workspace.saved_run().document().FinishScript();
     views::UiState ui;
     for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
@@ -166,8 +166,8 @@ TEST_CASE("window: it obeys name and hide, and shows a note at its bookmark only
     CHECK(FindFrameText("S2Follower"));
     CHECK_FALSE(FindFrameText("S3Follower"));
     CHECK_FALSE(FindFrameText("lagging"));
-    REQUIRE(session::GoToTime(workspace.saved_run(),
-                              {.kind = session::TimeSpec::Kind::kBookmark, .bookmark_name = "here"})
+    REQUIRE(core::GoToTime(workspace.saved_run(),
+                           {.kind = core::TimeSpec::Kind::kBookmark, .bookmark_name = "here"})
                 .ok());
     for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
     CHECK(ui.layout.main_view.Contains(FindFrameText("lagging").value()));
@@ -245,11 +245,11 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
         ui.theme = look.theme;
         ui.language = look.language;
         ui.reduced_motion = true;
-        for (const raft::course::Scenario& lesson : session::Scenarios()) {
+        for (const raft::course::Scenario& lesson : core::Scenarios()) {
             if (lesson.lesson_number.empty()) continue;
-            auto script = session::LoadScript(lesson.id);
+            auto script = core::LoadScript(lesson.id);
             REQUIRE(script.ok());
-            session::Workspace workspace(std::move(script.value()));
+            core::Workspace workspace(std::move(script.value()));
             for (std::size_t page = 1;
                  workspace.saved_run().narration().state != raft::course::Narration::State::kEnded;
                  ++page) {
@@ -274,10 +274,10 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
     constexpr exports::PixelSize kSize{1440, 900};
     exports::OffscreenRenderer screen(kSize);
     const int positions = std::getenv("RAFTARIUM_FULL") != nullptr ? 16 : 4;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        auto script = session::LoadScript(scenario.id);
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
+        auto script = core::LoadScript(scenario.id);
         REQUIRE(script.ok());
-        session::Workspace workspace(std::move(script.value()));
+        core::Workspace workspace(std::move(script.value()));
         for (const bool end : {false, true}) {
             end ? workspace.saved_run().document().FinishScript()
                 : workspace.saved_run().document().SkipTo(200 * raft::sim::kMillisecond);

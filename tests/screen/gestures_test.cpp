@@ -28,7 +28,7 @@ constexpr const char* kLed = "cluster 5\ntimeout S1\nrun 100ms\n";
 
 // A paused sandbox.
 struct Sandbox {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "raft/sim/types/print.h"
 #include "render/state/html_state.h"
 #include "tests/screen/frame_text.h"
@@ -26,16 +26,16 @@ bool Has(const std::string& text, const std::string& part) {
 
 // A user who has only the HTML.
 struct Reader {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.reduced_motion = true, .today = 20'000};
     InputDriver driver{workspace, ui};
 
-    explicit Reader(session::LoadedScript script) : workspace(std::move(script)) {
+    explicit Reader(core::LoadedScript script) : workspace(std::move(script)) {
         page().is_enabled = true;
         workspace.Narrate();
         Settle();
     }
-    explicit Reader(const std::string& id) : Reader(session::LoadScript(id).value()) {}
+    explicit Reader(const std::string& id) : Reader(core::LoadScript(id).value()) {}
 
     HtmlPage& page() { return ui.view_state.Of<HtmlPage>(); }
     std::string content() { return page().parts[HtmlPage::kContent]; }
@@ -88,7 +88,7 @@ struct Reader {
 };
 
 Reader Sandbox(const std::string& script) {
-    return Reader(session::LoadScriptText("own.raft", script).value());
+    return Reader(core::LoadScriptText("own.raft", script).value());
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ ImGuiKey ModOf(ImGuiKey modifier) {
 
 }  // namespace
 
-InputDriver::InputDriver(session::Workspace& workspace, views::UiState& ui, render::Vec2 size)
+InputDriver::InputDriver(core::Workspace& workspace, views::UiState& ui, render::Vec2 size)
     : workspace_(workspace),
       ui_(ui),
       screen_(size.x, size.y),

@@ -7,8 +7,8 @@
 
 #include <string_view>
 
+#include "app/core/workspace/workspace.h"
 #include "app/export/figures/figure_files.h"
-#include "app/session/workspace/workspace.h"
 #include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "render/state/ui_state.h"
@@ -22,7 +22,7 @@ namespace views = render::views;
 
 class InputDriver {
   public:
-    InputDriver(session::Workspace& workspace, views::UiState& ui, render::Vec2 size = {1280, 720});
+    InputDriver(core::Workspace& workspace, views::UiState& ui, render::Vec2 size = {1280, 720});
 
     // Later frames use the program's fonts instead of ImGui's default font, which has no Chinese.
     void LoadFonts();
@@ -46,7 +46,7 @@ class InputDriver {
   private:
     void Frame(raft::sim::Micros real, float seconds);
 
-    session::Workspace& workspace_;
+    core::Workspace& workspace_;
     views::UiState& ui_;
     shell::Platform platform_ = exports::DesktopPlatform();
     NullBackend screen_;

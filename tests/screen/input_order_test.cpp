@@ -1,6 +1,6 @@
 // Tests that typed input reaches its intended target at any frame rate.
 //
-// All input is sent before the first frame, and its effect is read from the session's script.
+// All input is sent before the first frame, and its effect is read from the run's script.
 #include "app/shell/main_loop.h"
 
 #include <doctest/doctest.h>
@@ -8,9 +8,9 @@
 #include <sstream>
 #include <string>
 
-#include "app/session/runs/run_text.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -20,7 +20,7 @@ namespace {
 
 // The default scenario at its end, where S3 leads, and S1 is selected.
 struct InputFixture {
-    session::Workspace workspace{session::LoadScript(session::kDefaultScenario).value()};
+    core::Workspace workspace{core::LoadScript(core::kDefaultScenario).value()};
     views::UiState ui{};
     InputDriver driver{workspace, ui};
     std::size_t before = 0;
@@ -36,10 +36,10 @@ struct InputFixture {
         constexpr int kFramesToSettle = 6;
         for (int i = 0; i < kFramesToSettle; ++i) driver.DrawFrame();
     }
-    // Returns the commands in the session's script, one per line.
+    // Returns the commands in the run's script, one per line.
     std::string Kept() const {
         std::string lines;
-        std::istringstream text(session::SavedRunText(workspace.run()));
+        std::istringstream text(core::SavedRunText(workspace.run()));
         for (std::string line; std::getline(text, line);) {
             if (!line.empty() && line[0] != '#') lines += line + "\n";
         }

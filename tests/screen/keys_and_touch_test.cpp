@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/demo_cluster.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/demo_cluster.h"
+#include "app/core/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/course/help/glossary.h"
@@ -42,13 +42,13 @@ constexpr render::Vec2 kLaptop{1280, 720};
 // A student who has only one input device: a laptop's keyboard or a phone's screen.
 struct Student {
     const Device device;
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
     InputDriver driver;
 
     Student(Device input, const std::string& id)
         : device(input),
-          workspace(session::LoadScript(id).value()),
+          workspace(core::LoadScript(id).value()),
           driver(workspace, ui, input == Device::kKeys ? kLaptop : kPhone) {
         workspace.Narrate();
         Look();
@@ -260,7 +260,7 @@ struct Student {
 
 std::vector<std::string> LessonsAndExercises() {
     std::vector<std::string> ids;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         if (!scenario.lesson_number.empty()) ids.push_back(scenario.id);
     }
     for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i) {
@@ -485,7 +485,7 @@ TEST_CASE("glossary: each term's lesson uses it") {
         if (entry.word.english() == "lastApplied" || entry.word.english() == "pre-candidate")
             continue;
         INFO(entry.word.english(), " in lesson ", entry.lesson_number);
-        const auto& scenarios = session::Scenarios();
+        const auto& scenarios = core::Scenarios();
         const auto lesson = std::ranges::find(scenarios, entry.lesson_number,
                                               &raft::course::Scenario::lesson_number);
         CHECK(lesson != scenarios.end());
@@ -496,7 +496,7 @@ TEST_CASE("glossary: each term's lesson uses it") {
 }
 
 TEST_CASE("start page: the live cluster's captions use only the terms of the first lesson") {
-    session::DemoCluster demo;
+    core::DemoCluster demo;
     std::set<std::string> captions;
     for (int frame = 0; frame < 600; ++frame) {
         if (frame >= 500 && frame < 503)

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "render/state/view_kinds.h"
@@ -94,16 +94,16 @@ bool IsName(const std::string& word) {
     return digit || word.size() < 3 || word.find_first_not_of(word.front()) == std::string::npos;
 }
 
-session::Workspace AtEnd(const std::string& scenario) {
-    auto loaded = session::LoadScript(scenario);
+core::Workspace AtEnd(const std::string& scenario) {
+    auto loaded = core::LoadScript(scenario);
     REQUIRE(loaded.ok());
-    session::Workspace workspace(std::move(loaded.value()));
+    core::Workspace workspace(std::move(loaded.value()));
     workspace.run().document().FinishScript();
     return workspace;
 }
 
 // Returns all text below the top bar, with each view on the stage in turn and S1 selected.
-std::string VisibleText(exports::OffscreenRenderer& screen, session::Workspace& workspace,
+std::string VisibleText(exports::OffscreenRenderer& screen, core::Workspace& workspace,
                         UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
@@ -123,8 +123,8 @@ std::string VisibleText(exports::OffscreenRenderer& screen, session::Workspace& 
 TEST_CASE("language: in Chinese no English word is left, and in English no Chinese one") {
     exports::OffscreenRenderer screen({1440, 900});
     std::set<std::string> left;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        session::Workspace workspace = AtEnd(scenario.id);
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
+        core::Workspace workspace = AtEnd(scenario.id);
         UiState ui;
         CHECK(VisibleText(screen, workspace, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
@@ -143,7 +143,7 @@ TEST_CASE("language: class names replace all server names and role terms") {
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
     for (const char* scenario : {"first-election", "leader-crash", "joint-consensus"}) {
-        session::Workspace workspace = AtEnd(scenario);
+        core::Workspace workspace = AtEnd(scenario);
         UiState ui;
         ui.uses_classroom_names = true;
         // The timeline and the inspector show commands, with their usual server names.

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring/ring_scene.h"
@@ -25,12 +25,12 @@ using Stop = render::KeyboardFocus::Stop;
 
 struct Reader {
     exports::OffscreenRenderer& screen;
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.reduced_motion = true};
 
     Reader(exports::OffscreenRenderer& renderer, const std::string& id, float zoom)
-        : Reader(renderer, session::LoadScript(id).value(), zoom) {}
-    Reader(exports::OffscreenRenderer& renderer, session::LoadedScript script, float zoom)
+        : Reader(renderer, core::LoadScript(id).value(), zoom) {}
+    Reader(exports::OffscreenRenderer& renderer, core::LoadedScript script, float zoom)
         : screen(renderer), workspace(std::move(script)) {
         ui.user_ui_scale = zoom;
     }
@@ -110,7 +110,7 @@ void CheckPage(Reader& reader, const std::string& name) {
 
 void CheckLessons(exports::PixelSize size, float zoom, raft::Language language) {
     exports::OffscreenRenderer screen(size);
-    for (const raft::course::Scenario& lesson : session::Scenarios()) {
+    for (const raft::course::Scenario& lesson : core::Scenarios()) {
         if (lesson.lesson_number.empty()) continue;
         Reader reader(screen, lesson.id, zoom);
         reader.ui.language = language;
@@ -190,7 +190,7 @@ TEST_CASE("large text: the sandbox and a scenario keep room for the cluster") {
 
 TEST_CASE("narration: beside the stage of a low window, a task's controls are apart") {
     exports::OffscreenRenderer screen({844, 390});
-    session::LoadedScript script = session::LoadScript("lesson-01-leader-election").value();
+    core::LoadedScript script = core::LoadScript("lesson-01-leader-election").value();
     script.kind = raft::course::RunKind::kScenario;
     Reader reader(screen, std::move(script), 1);
     for (std::size_t page = 1; reader.workspace.saved_run().narration().state != State::kTask;

@@ -1,5 +1,5 @@
 // Tests the course as a student who makes mistakes: feedback, help and saved progress.
-#include "app/session/workspace/learning.h"
+#include "app/core/workspace/learning.h"
 
 #include <doctest/doctest.h>
 
@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "app/session/workspace/demo_cluster.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/workspace/demo_cluster.h"
+#include "app/core/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/parts/annotations.h"
@@ -31,20 +31,20 @@ constexpr render::Vec2 kSmallPhone{390, 664};
 // Until the ring has glided to a new layout, it lacks the labels that would cover a server.
 constexpr int kGlideTenths = 7;
 
-session::LoadedScript LessonOf(const std::string& text) {
-    session::LoadedScript script = ScriptOf(text);
+core::LoadedScript LessonOf(const std::string& text) {
+    core::LoadedScript script = ScriptOf(text);
     script.kind = raft::course::RunKind::kOtherLesson;
     return script;
 }
 
 struct Student {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui;
     InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})
-        : Student(session::LoadScript(id).value(), size) {}
-    explicit Student(session::LoadedScript script, render::Vec2 size = {1280, 720})
+        : Student(core::LoadScript(id).value(), size) {}
+    explicit Student(core::LoadedScript script, render::Vec2 size = {1280, 720})
         : workspace(std::move(script)), driver(workspace, ui, size) {
         workspace.Narrate();
         Wait(0);
@@ -441,7 +441,7 @@ TEST_CASE("learning: the start page's cluster has menus, which act on it and not
     student.ui.Open(views::Page::kStart);
     student.Wait(0);
     student.Click("S1");
-    const auto& demo = student.ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
+    const auto& demo = student.ui.view_state.Of<std::shared_ptr<core::DemoCluster>>();
     CHECK(demo->workspace().run().cluster().server(raft::NodeId{1}).up());
     student.driver.Press(ImGuiKey_Escape);
     student.Wait(0);
@@ -580,7 +580,7 @@ TEST_CASE("learning: a task says what is missing, after a while") {
 }
 
 TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then restores the task") {
-    for (const raft::course::Scenario& lesson : session::Scenarios()) {
+    for (const raft::course::Scenario& lesson : core::Scenarios()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
         Student student(lesson.id);

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
 #include "app/export/figures/slides.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"
@@ -52,7 +52,7 @@ say "Done."
 struct Talk {
     explicit Talk(render::Vec2 size = {1280, 720}) : driver(Narrated(workspace), ui, size) {}
 
-    static session::Workspace& Narrated(session::Workspace& opened) {
+    static core::Workspace& Narrated(core::Workspace& opened) {
         opened.Narrate();
         return opened;
     }
@@ -83,7 +83,7 @@ struct Talk {
         return areas;
     }
 
-    session::Workspace workspace{ScriptOf(kScript)};
+    core::Workspace workspace{ScriptOf(kScript)};
     views::UiState ui{};
     InputDriver driver;
 };
@@ -103,10 +103,10 @@ Lines PlacedWords() {
 }
 
 void CheckWindowShowsExport(const std::string& id, Language language) {
-    const session::LoadedScript script = session::LoadBuiltin(id).value();
+    const core::LoadedScript script = core::LoadBuiltin(id).value();
     const auto deck = exports::DrawDeck({{script}}, {.language = language});
     const std::vector<exports::Figure> pages = exports::DrawDeckPages(deck.value(), false);
-    session::Workspace workspace(script);
+    core::Workspace workspace(script);
     workspace.Narrate();
     views::UiState ui{.language = language};
     exports::HeadlessImgui printer({1280, 720}, false);
@@ -134,10 +134,10 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
 
 // Returns the captions of the first steps of a what-if on a slide, one per line.
 std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::string& actions) {
-    session::Workspace workspace(session::LoadBuiltin(id).value());
+    core::Workspace workspace(core::LoadBuiltin(id).value());
     workspace.Narrate();
     workspace.run().GoToPage(slide);
-    const session::LoadedScript what_if = ScriptOf(actions);
+    const core::LoadedScript what_if = ScriptOf(actions);
     for (const auto& line : what_if.script.lines) workspace.Apply(line.command);
     std::string text;
     for (int i = 0; i < 12; ++i) {
@@ -154,7 +154,7 @@ std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::
 }  // namespace
 
 TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' labels") {
-    session::Workspace workspace(session::LoadBuiltin("lecture-2").value());
+    core::Workspace workspace(core::LoadBuiltin("lecture-2").value());
     views::UiState ui{.reduced_motion = true};
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
@@ -183,7 +183,7 @@ TEST_CASE("lecture: eight choices take at most three rows in a small window") {
     std::string script = "cluster 3\nask \"Which?\"\nchoice \"First of the answers\" right\n";
     for (int i = 2; i <= 8; ++i)
         script += "choice \"Number " + std::to_string(i) + " of the answers\" wrong\n";
-    session::Workspace workspace{ScriptOf(script)};
+    core::Workspace workspace{ScriptOf(script)};
     views::UiState ui;
     InputDriver driver(Talk::Narrated(workspace), ui, {1000, 640});
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
@@ -347,7 +347,7 @@ TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {
 
 TEST_CASE("lecture: every press changes the slide within a quarter of a second") {
     for (const char* const id : {"lecture-1", "lecture-2"}) {
-        session::Workspace workspace(session::LoadBuiltin(id).value());
+        core::Workspace workspace(core::LoadBuiltin(id).value());
         views::UiState ui;
         InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
         const auto picture = [&] {
@@ -371,7 +371,7 @@ TEST_CASE("lecture: every press changes the slide within a quarter of a second")
 
 TEST_CASE(
     "lecture: a what-if has a title in words, and shows neither the setup nor overprinted text") {
-    session::Workspace workspace(session::LoadBuiltin("lecture-1").value());
+    core::Workspace workspace(core::LoadBuiltin("lecture-1").value());
     views::UiState ui;
     InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
     driver.Type("31\n");
@@ -408,7 +408,7 @@ TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number 
 }
 
 TEST_CASE("lecture: a side run shows the terms and the entries that its captions name") {
-    session::Workspace workspace(
+    core::Workspace workspace(
         ScriptOf("cluster 3\ntimeout S1\nrun 100ms\nslide \"A\"\nshow ring\nsay \"a\"\n"
                  "slide \"B\"\nsay \"b\"\n"));
     views::UiState ui;
@@ -530,7 +530,7 @@ TEST_CASE("lecture: a clicker closes a menu, and ends the mark under a resting p
 }
 
 TEST_CASE("lecture: a side run shows the servers that its slide hides") {
-    session::Workspace workspace(ScriptOf(
+    core::Workspace workspace(ScriptOf(
         "cluster 3\nhide S3\nslide \"A\"\nshow logs\nsay \"a\"\nslide \"B\"\nsay \"b\"\n"));
     views::UiState ui;
     InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});

@@ -10,9 +10,9 @@
 #include <cstdio>
 #include <string>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "render/actions/cluster_actions.h"
 #include "render/screen/screen.h"
 #include "render/state/layout.h"
@@ -36,8 +36,8 @@ render::Rect PanelOf(const std::string& name, const views::ScreenLayout& layout,
     return {{0, 0}, size};
 }
 
-session::LoadedScript AsShown(session::LoadedScript script, bool is_autosave) {
-    if (is_autosave) script.kind = session::RunKind::kSandbox;
+core::LoadedScript AsShown(core::LoadedScript script, bool is_autosave) {
+    if (is_autosave) script.kind = core::RunKind::kSandbox;
     script.is_resumed = is_autosave;
     return script;
 }
@@ -45,9 +45,9 @@ session::LoadedScript AsShown(session::LoadedScript script, bool is_autosave) {
 int Find(const std::string& file, exports::PixelSize size, const std::string& panel,
          const std::string& word, const std::string& why) {
     const bool start = file == "start";
-    auto script = session::LoadScript(start ? session::kDefaultScenario : file);
+    auto script = core::LoadScript(start ? core::kDefaultScenario : file);
     if (!script.ok()) return 2;
-    session::Workspace workspace(AsShown(std::move(script.value()), /*is_autosave=*/!start));
+    core::Workspace workspace(AsShown(std::move(script.value()), /*is_autosave=*/!start));
     // The window does not say that it has resumed a run, and its caption has another height.
     workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;

@@ -51,7 +51,7 @@ TEST_CASE("logs and cluster: in Present mode, entries have large text, and none 
         for (const std::string& script : Scripts(5)) {
             CAPTURE(size.y);
             CAPTURE(script);
-            session::Workspace workspace = PlayedToEnd(script);
+            core::Workspace workspace = PlayedToEnd(script);
             views::UiState ui{.in_present_mode = true};
             InputDriver driver(workspace, ui, size);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
@@ -81,7 +81,7 @@ TEST_CASE("logs: at 1280x720, eight columns fit beside the states, and six in Pr
         const int column_count = is_presented ? 6 : 8;
         std::string script = "cluster 5\ntimeout S1\nrun 100ms\n";
         for (int index = 1; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
-        session::Workspace workspace = PlayedToEnd(script);
+        core::Workspace workspace = PlayedToEnd(script);
         views::UiState ui{.reduced_motion = true, .in_present_mode = is_presented};
         InputDriver driver(workspace, ui, {1280, 720});
         for (int i = 0; i < 3; ++i) driver.DrawFrame();
@@ -98,7 +98,7 @@ TEST_CASE("logs: at 1280x720, eight columns fit beside the states, and six in Pr
 TEST_CASE("logs: no text overlaps or is cut off, for 3 to 9 servers and on a phone") {
     for (int servers = 3; servers <= 9; ++servers) {
         for (const std::string& script : Scripts(servers)) {
-            session::Workspace workspace = PlayedToEnd(script);
+            core::Workspace workspace = PlayedToEnd(script);
             for (const render::Vec2 size : {render::Vec2{1280, 720}, {390, 844}}) {
                 views::UiState ui{.reduced_motion = true, .dock_view = views::ViewById("logs")};
                 InputDriver driver(workspace, ui, size);

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "render/actions/narration_actions.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -14,7 +14,7 @@
 namespace app::mock_exam_test {
 
 TEST_CASE("mock exam: it is scored after the last question, and leads to the weak topics") {
-    session::Workspace workspace{session::LoadScript("first-election").value()};
+    core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui;
     ui.Open(views::Page::kMockExam);
     // Of the three topics outside the core lessons, it then has one.
@@ -81,7 +81,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
 }
 
 TEST_CASE("mock exam: the last question names those that were skipped") {
-    session::Workspace workspace{session::LoadScript("first-election").value()};
+    core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui;
     ui.Open(views::Page::kMockExam);
     InputDriver driver{workspace, ui};

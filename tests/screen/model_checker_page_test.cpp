@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/workspace/open_script.h"
+#include "app/core/workspace/open_script.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/screen/frame_text.h"
@@ -16,12 +16,12 @@ namespace app::model_checker_page_test {
 namespace {
 
 struct ModelCheckerFixture {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{};
     InputDriver driver{workspace, ui, {1280, 720}};
 
     explicit ModelCheckerFixture(const std::string& scenario)
-        : workspace(session::LoadScript(scenario).value()) {
+        : workspace(core::LoadScript(scenario).value()) {
         workspace.Narrate();
     }
     void Settle() {
@@ -45,7 +45,7 @@ struct ModelCheckerFixture {
 
 TEST_CASE("model checker: a link about a bug leads to the page of rules, whose run leads back") {
     ModelCheckerFixture fixture("bug-vote-for-all");
-    session::Workspace& workspace = fixture.workspace;
+    core::Workspace& workspace = fixture.workspace;
     for (int i = 0; i < 30 && !workspace.saved_run().narration().lesson_link; ++i)
         workspace.Apply(views::PageRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
@@ -107,10 +107,10 @@ TEST_CASE("model checker: an answer names what the search leaves out") {
 
 TEST_CASE("model checker: every explore link in a scenario is a valid query at its position") {
     int links = 0;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         if (scenario.script_text.find("types \"explore ") == std::string_view::npos) continue;
         CAPTURE(scenario.id);
-        session::Workspace workspace(session::LoadScript(scenario.id).value());
+        core::Workspace workspace(core::LoadScript(scenario.id).value());
         std::string line;
         for (std::size_t page = 1; !line.starts_with("explore "); ++page) {
             REQUIRE(page < 60);

@@ -3,7 +3,7 @@
 // Usage: monkey [read] [INPUTS [SEED]]
 //
 // No input may crash, freeze, slow down or bloat the program, or leave the user stuck: each round
-// ends with Escape, Restart and a command that the session must record. With `read`, the monkey
+// ends with Escape, Restart and a command that the run must record. With `read`, the monkey
 // takes lessons and quits midway; no answer may be lost or added, and the lesson must remain
 // completable.
 //
@@ -26,10 +26,10 @@
 #include <variant>
 #include <vector>
 
-#include "app/session/runs/run_text.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
-#include "app/session/workspace/start.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
+#include "app/core/workspace/start.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/course/practice/practice.h"
@@ -171,7 +171,7 @@ Input Any(Draw& draw) {
 
 Inputs AnyRun(std::uint64_t seed) {
     Draw draw(seed);
-    const auto& scenarios = session::Scenarios();
+    const auto& scenarios = core::Scenarios();
     Inputs inputs{{.kind = Kind::kOpen, .text = draw.OneOf(scenarios).id}};
     for (int round = 0; round < kRounds; ++round) {
         for (int i = 0; i < kInputsOfRound; ++i) inputs.push_back(Any(draw));
@@ -183,7 +183,7 @@ Inputs AnyRun(std::uint64_t seed) {
 // Returns a random scenario or exercise to open.
 std::string AnyReading(Draw& draw) {
     std::vector<std::string> all;
-    for (const raft::course::Scenario& one : session::Scenarios()) all.push_back(one.id);
+    for (const raft::course::Scenario& one : core::Scenarios()) all.push_back(one.id);
     const std::string number = std::to_string(draw.In(1, 999));
     for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i) {
         const auto exercise = static_cast<raft::course::Exercise>(i);
@@ -294,7 +294,7 @@ class Trial {
 
     Report& report_;
     bool reads_;
-    session::Workspace workspace_{session::LoadScript(session::kDefaultScenario).value()};
+    core::Workspace workspace_{core::LoadScript(core::kDefaultScenario).value()};
     views::UiState ui_{};
     InputDriver driver_{workspace_, ui_};
 };
@@ -365,14 +365,14 @@ void Trial::Do(const Input& input) {
 void Trial::OpenAgain() {
     if (reads_ && !HasAutosave(workspace_.open_script())) {
         ui_.last_shown = LastShownOf(workspace_);
-        workspace_ = std::move(session::StartWorkspace({}, ui_, "").value());
+        workspace_ = std::move(core::StartWorkspace({}, ui_, "").value());
         return;
     }
-    auto kept = session::OpenAutosave(
-        {.text = "\n" + SavedRunText(workspace_.run(), session::SavedPosition::kCursor)}, "run");
-    auto* const script = std::get_if<session::LoadedScript>(&kept);
+    auto kept = core::OpenAutosave(
+        {.text = "\n" + SavedRunText(workspace_.run(), core::SavedPosition::kCursor)}, "run");
+    auto* const script = std::get_if<core::LoadedScript>(&kept);
     if (script == nullptr) return Fail("the run cannot be opened again");
-    workspace_ = session::Workspace(std::move(*script));
+    workspace_ = core::Workspace(std::move(*script));
     if (reads_) workspace_.NarrateLaterScripts();
     if (const auto& problem = workspace_.run().document().script_problem())
         Fail("the run cannot be played again: " + problem->message.english());
@@ -381,7 +381,7 @@ void Trial::OpenAgain() {
 void Trial::GoOnAfterClosing() {
     DrawFrames(6);  // Let pending input take effect first.
     if (workspace_.pending_jobs() != nullptr) return;
-    const session::Run& run = *workspace_.open_script().run;
+    const core::Run& run = *workspace_.open_script().run;
     const bool is_lesson = RecordsAnswers(run.script().kind);
     const std::size_t page = HasAutosave(workspace_.open_script()) ? 0
                              : is_lesson ? ui_.progress.PageOf(TextHashOf(run.script()))
@@ -430,7 +430,7 @@ std::string Trial::InTheWay() const {
         {ui_.pointer_zoom > 1, "the zoom"},
         {ui_.picture.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
         {workspace_.load_failure().has_value(), "the offer for a damaged file"},
-        {workspace_.pending_jobs() != nullptr, "a session that is being opened"},
+        {workspace_.pending_jobs() != nullptr, "a run that is being opened"},
         {ImGui::GetIO().WantTextInput, "a text field"}};
     std::string names;
     for (const auto& [there, name] : all) {
@@ -449,7 +449,7 @@ void Trial::Rest() {
     if (const std::string left = InTheWay(); !left.empty()) Fail("Escape leaves there " + left);
     // The search can open a lesson, which refuses commands outside its tasks.
     if (HasLessonLayout(workspace_.saved_run().narration().kind)) {
-        workspace_.Apply(views::OpenScenario{std::string(session::kDefaultScenario)});
+        workspace_.Apply(views::OpenScenario{std::string(core::kDefaultScenario)});
         DrawFrames(6);
     }
     driver_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);

@@ -8,16 +8,16 @@
 #include <string>
 #include <vector>
 
-#include "app/session/workspace/address.h"
-#include "app/session/workspace/open_script.h"
-#include "app/session/workspace/start.h"
+#include "app/core/workspace/address.h"
+#include "app/core/workspace/open_script.h"
+#include "app/core/workspace/start.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/help/faq.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/state/view_kinds.h"
-#include "tests/app/session_fixtures.h"
+#include "tests/app/workspace_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 #include "tests/seeds.h"
@@ -49,7 +49,7 @@ class Program {
               .last_shown = workspace ? LastShownOf(*workspace) : ""};
         driver.reset();
         workspace.emplace(
-            std::move(session::StartWorkspace({}, ui, folder.autosave_folder()).value()));
+            std::move(core::StartWorkspace({}, ui, folder.autosave_folder()).value()));
         driver.emplace(*workspace, ui);
         Settle();
     }
@@ -92,10 +92,10 @@ class Program {
         Settle();
         Click("Play this run");
     }
-    [[nodiscard]] session::Run& run() { return workspace->run(); }
+    [[nodiscard]] core::Run& run() { return workspace->run(); }
 
     TempDir folder;
-    std::optional<session::Workspace> workspace{};
+    std::optional<core::Workspace> workspace{};
     views::UiState ui{};
     std::optional<InputDriver> driver{};
 
@@ -105,7 +105,7 @@ class Program {
 
 // Returns all that the user could lose in a run: the page, the answers, the branches and the
 // slides.
-std::string ContentOf(const session::Run& run) {
+std::string ContentOf(const core::Run& run) {
     const raft::course::Narration page = run.narration();
     std::string text = run.script().title.english() + ", page " + std::to_string(page.page) +
                        " of " + std::to_string(page.page_count) + ", " +
@@ -128,7 +128,7 @@ class Wanderer {
   public:
     explicit Wanderer(std::uint64_t seed) : rng_(seed) {
         const std::vector<std::string> starts{"lecture-1", "lesson-03-terms", "own.raft", ""};
-        program_.folder.Write("own.raft", std::string(*session::FindScenario("lecture-2")));
+        program_.folder.Write("own.raft", std::string(*core::FindScenario("lecture-2")));
         if (const std::string& start = starts[seed % starts.size()]; !start.empty()) {
             program_.Do(views::OpenScenario{start});
             program_.Do(views::GoToSlide{2 + rng_.Below(5)});
@@ -217,7 +217,7 @@ class Wanderer {
             program_.Do(views::RunCommandText{"put k " + std::to_string(rng_.Below(1000))});
         }
         // An action on a page begins a side run, and an answer may begin a scene.
-        if (const session::Run* const origin = program_.workspace->origin();
+        if (const core::Run* const origin = program_.workspace->origin();
             origin != nullptr && origin->document().id() == before.run_id)
             origins_.push_back({ContentOf(*origin) + "; " + look, before.run_id, before.page,
                                 before.is_presented});
@@ -503,7 +503,7 @@ TEST_CASE("places: among the panels, a slide's view is legible in a narrow windo
 }
 
 TEST_CASE("places: Escape leaves the start page only for a run that the user has seen") {
-    session::Workspace workspace(session::LoadScript("first-election").value());
+    core::Workspace workspace(core::LoadScript("first-election").value());
     views::UiState ui;
     ui.Open(Page::kStart);
     InputDriver driver{workspace, ui};
@@ -605,20 +605,20 @@ TEST_CASE(
         program.Search("Change a rule");
         program.PlayCounterexample();
         program.Do(views::PageRequest{});
-        address = session::AddressOf(*program.workspace, program.ui);
+        address = core::AddressOf(*program.workspace, program.ui);
         content = ContentOf(program.run());
         program.Press(ImGuiKey_Escape);
-        rules = session::AddressOf(*program.workspace, program.ui);
+        rules = core::AddressOf(*program.workspace, program.ui);
     }
     CHECK(rules == "#open=rules&change=always-truncate");
     Program program;
-    session::OpenLink(*program.workspace, program.ui, address,
-                      {.is_for_student = true, .is_revisit = true});
+    core::OpenLink(*program.workspace, program.ui, address,
+                   {.is_for_student = true, .is_revisit = true});
     program.Settle();
     CHECK(ContentOf(program.run()) == content);
-    CHECK(session::AddressOf(*program.workspace, program.ui) == address);
+    CHECK(core::AddressOf(*program.workspace, program.ui) == address);
     program.Press(ImGuiKey_Escape);
-    CHECK(session::AddressOf(*program.workspace, program.ui) == rules);
+    CHECK(core::AddressOf(*program.workspace, program.ui) == rules);
 }
 
 // ---- One's own lecture ----
@@ -804,7 +804,7 @@ TEST_CASE("own lesson: its link has the script and the page, but no actions") {
     program.Do(views::RunCommandText{"crash S2"});
     program.ui.link_base_url = "https://example.org/";
     program.Search("Copy link");
-    const session::Link link = session::ParseLink(ImGui::GetClipboardText()).value();
+    const core::Link link = core::ParseLink(ImGui::GetClipboardText()).value();
     CHECK((link.embedded_script == text && link.page == 1 && link.actions.empty()));
     CHECK(program.ui.toast_text.ends_with("with its questions."));
 }

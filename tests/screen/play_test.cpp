@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "app/core/runs/run_text.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/runs/run_text.h"
 #include "app/shell/dispatch.h"
 #include "raft/sim/commands/history_commands.h"
 #include "render/state/view_kinds.h"
@@ -38,9 +38,9 @@ std::vector<std::string> TextsOf(const std::vector<PlayViewer::ShownText>& shown
     return texts;
 }
 
-session::LoadedScript AsSandbox(const std::string& text) {
-    session::LoadedScript script = ScriptOf(text);
-    script.kind = session::RunKind::kSandbox;
+core::LoadedScript AsSandbox(const std::string& text) {
+    core::LoadedScript script = ScriptOf(text);
+    script.kind = core::RunKind::kSandbox;
     return script;
 }
 
@@ -71,14 +71,14 @@ class Window {
     // Returns the window once it has come to rest. The answer to the last command is not a part of
     // the picture.
     exports::Image AtRest() {
-        session::Document& document = workspace.run().document();
+        core::Document& document = workspace.run().document();
         if (!document.notice().at) document.MarkNoticeOutdated();
         for (int i = 0; i < 3 || (ui.needs_another_frame && i < 50); ++i) Draw();
         CHECK_FALSE(ui.needs_another_frame);
         return renderer_.Rasterize();
     }
 
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{};
 
   private:
@@ -231,7 +231,7 @@ TEST_CASE("play: the headline tells the state, and the second line the latest mi
 TEST_CASE("play: marks of one flight are hidden, the rules name no event, and Pause shows both") {
     for (const std::string load : {"", "load 10/s\n"}) {
         CAPTURE(load);
-        session::Workspace workspace = PlayedToEnd("seed 10\ncluster 5\n" + load);
+        core::Workspace workspace = PlayedToEnd("seed 10\ncluster 5\n" + load);
         views::UiState ui;
         InputDriver driver(workspace, ui);
         driver.LoadFonts();
@@ -281,8 +281,8 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
         for (int i = 0; i < 24; ++i) {
             way += DoAtRandom(window, random) + "; ";
             if (i % 2 == 0) continue;
-            session::Run& run = window.workspace.run();
-            Window fresh(SavedRunText(run, session::SavedPosition::kCursor), tab);
+            core::Run& run = window.workspace.run();
+            Window fresh(SavedRunText(run, core::SavedPosition::kCursor), tab);
             fresh.ui.in_present_mode = window.ui.in_present_mode;
             if (run.document().StepToTell().size == StepSize::kInput) {
                 fresh.Do(views::StepBack{StepSize::kInput});

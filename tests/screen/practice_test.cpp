@@ -5,8 +5,8 @@
 #include <string>
 #include <variant>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "raft/course/practice/exercise_scheduler.h"
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
@@ -19,7 +19,7 @@ namespace {
 using State = raft::course::Narration::State;
 
 // The key of the first choice that is right, or wrong.
-char KeyOf(const session::Workspace& workspace, bool right) {
+char KeyOf(const core::Workspace& workspace, bool right) {
     char key = '1';
     for (const auto& line : workspace.saved_run().script().script.lines) {
         const auto* const choice = line.command.As<raft::sim::Choice>();
@@ -33,7 +33,7 @@ char KeyOf(const session::Workspace& workspace, bool right) {
 }  // namespace
 
 TEST_CASE("practice: the first answer counts, once, and the next exercise follows from it") {
-    session::Workspace workspace{session::LoadScript("practice:is-it-done:3:2").value()};
+    core::Workspace workspace{core::LoadScript("practice:is-it-done:3:2").value()};
     workspace.Narrate();
     views::UiState ui;
     for (const std::uint64_t hash : {1U, 2U})

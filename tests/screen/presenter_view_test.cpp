@@ -3,10 +3,10 @@
 
 #include <string>
 
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/run_links.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/images/headless_imgui.h"
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/run_links.h"
 #include "app/shell/main_loop.h"
 #include "tests/screen/frame_text.h"
 
@@ -84,9 +84,9 @@ struct TwoScreens {
     render::Vec2 main_window_size{1280, 720};
     std::string lecturer_text{};
     std::string class_text{};
-    session::Workspace workspace{session::LoadScriptText("talk.raft", kTalk).value()};
+    core::Workspace workspace{core::LoadScriptText("talk.raft", kTalk).value()};
     views::UiState ui{};
-    session::SettingsFile settings{""};
+    core::SettingsFile settings{""};
     shell::Gui gui{1, Reader(lecturer_text)};
     shell::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, settings,
                          exports::DesktopPlatform()};
@@ -186,10 +186,10 @@ TEST_CASE("presenter view: the link with which the projector goes on alone opens
     TwoScreens screens;
     screens.Press(ImGuiKey_End);
     screens.ui.theme = render::ThemeKind::kDark;
-    const session::Link link =
-        session::ParseLink(shell::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
+    const core::Link link =
+        core::ParseLink(shell::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
     CHECK(link.theme == render::ThemeKind::kDark);
-    const auto opened = session::WorkspaceAt(link, session::ScriptOf(link).value());
+    const auto opened = core::WorkspaceAt(link, core::ScriptOf(link).value());
     CHECK(opened.value().saved_run().narration().slide.title.english() == "Charlie");
 }
 
@@ -224,9 +224,9 @@ TEST_CASE("presenter view: the class sees a large answer, but not the list of ru
 
 TEST_CASE("presenter view: long names stay distinct in a tally, and stay off the start page") {
     TwoScreens screens;
-    screens.workspace.Open(session::LoadScriptText("names.raft",
-                                                   "cluster 3\nname S1 \"S1 (old)\"\nname S2 \"S2 "
-                                                   "(new)\"\ntimeout S1\nrun 3ms\nsay \"Votes\"\n")
+    screens.workspace.Open(core::LoadScriptText("names.raft",
+                                                "cluster 3\nname S1 \"S1 (old)\"\nname S2 \"S2 "
+                                                "(new)\"\ntimeout S1\nrun 3ms\nsay \"Votes\"\n")
                                .value());
     screens.Draw();
     CHECK(screens.LecturerSees("(old)"));

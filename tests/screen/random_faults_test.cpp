@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/session/runs/run_text.h"
+#include "app/core/runs/run_text.h"
 #include "raft/sim/commands/history_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/play_viewer.h"
@@ -37,7 +37,7 @@ struct Window {
     }
     [[nodiscard]] const raft::sim::Cluster& cluster() const { return workspace.run().cluster(); }
 
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{};
     InputDriver driver;
 };

@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <string>
 
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/fuzz/rule_search.h"
@@ -20,15 +20,15 @@ using raft::Bug;
 using State = raft::course::Narration::State;
 
 struct RulesFixture {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{};
     InputDriver driver{workspace, ui};
 
-    explicit RulesFixture(session::LoadedScript script) : workspace(std::move(script)) {
+    explicit RulesFixture(core::LoadedScript script) : workspace(std::move(script)) {
         workspace.Narrate();
         Settle();
     }
-    RulesFixture() : RulesFixture(session::LoadScriptText("test", "cluster 3\n").value()) {
+    RulesFixture() : RulesFixture(core::LoadScriptText("test", "cluster 3\n").value()) {
         Click("Tools");
         Click("Changearule");
     }
@@ -71,7 +71,7 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     fixture.Click("Backtotherules");
 
     fixture.Click("Playthisrun");
-    session::Run& scene = fixture.workspace.run();
+    core::Run& scene = fixture.workspace.run();
     REQUIRE(fixture.workspace.origin() != nullptr);
     CHECK_FALSE(FindFrameText("longer-log-wins"));
     for (int i = 0; i < 2000 && scene.cluster().violations().empty(); ++i) {
@@ -230,8 +230,8 @@ TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quoru
 }
 
 TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the student's answers") {
-    RulesFixture fixture(session::LoadScript("your-raft").value());
-    session::Workspace& workspace = fixture.workspace;
+    RulesFixture fixture(core::LoadScript("your-raft").value());
+    core::Workspace& workspace = fixture.workspace;
     for (int i = 0; i < 5000 && workspace.saved_run().narration().state != State::kEnded; ++i) {
         const State state = workspace.saved_run().narration().state;
         if (state == State::kQuestion) workspace.Apply(views::GiveAnswer{0});

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
@@ -44,7 +44,7 @@ struct Window {
         Settle();
     }
 
-    session::Workspace workspace{session::LoadScript("first-election").value()};
+    core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui{};
     InputDriver driver;
 };
@@ -171,7 +171,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
     exports::OffscreenRenderer screen({1280, 720});
     const auto area = [](const render::Rect& rect) { return rect.width() * rect.height(); };
     for (const std::string servers : {"3", "5", "7", "9"}) {
-        session::Workspace workspace{session::LoadScript("first-election").value()};
+        core::Workspace workspace{core::LoadScript("first-election").value()};
         for (const std::string& line :
              {"cluster " + servers, std::string("run until leader"), std::string("put x 1"),
               std::string("run 200ms"), std::string("isolate S2"), std::string("put x 2"),
@@ -201,7 +201,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
 }
 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
-    session::Workspace workspace =
+    core::Workspace workspace =
         PlayedToEnd("cluster 3\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
     views::UiState ui{.dock_view = views::ViewById("events")};
     InputDriver driver{workspace, ui};
@@ -215,7 +215,7 @@ TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
 }
 
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
-    session::Workspace workspace{ScriptOf("seed 2\ncluster 5\n")};
+    core::Workspace workspace{ScriptOf("seed 2\ncluster 5\n")};
     views::UiState ui{.dock_view = views::ViewById("events")};
     InputDriver driver{workspace, ui};
     const auto text_in = [&](const render::Rect& area) {
@@ -258,7 +258,7 @@ TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a miles
 }
 
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
-    session::Workspace workspace{session::LoadScript("split-vote").value()};
+    core::Workspace workspace{core::LoadScript("split-vote").value()};
     views::UiState ui;
     InputDriver driver{workspace, ui};
     REQUIRE(ui.dock_view == views::ViewById("terms"));
@@ -276,7 +276,7 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
 TEST_CASE("sandbox: a script that stops early says so, and safety is not said to hold") {
     exports::OffscreenRenderer screen({1280, 720});
     for (const std::string text : {"", "say \"Look.\"\n", "say \"Look.\"\npause-here\n"}) {
-        session::Workspace workspace{
+        core::Workspace workspace{
             ScriptOf("cluster 3\nrun 20ms\n" + text + "expect leader S3\nrun 1s\n")};
         views::UiState ui;
         const auto shows = [&](std::string wanted) {

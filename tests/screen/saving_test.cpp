@@ -7,18 +7,18 @@
 #include <string>
 #include <utility>
 
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/start.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/run_text.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/start.h"
 #include "app/shell/file_intents.h"
 #include "raft/base/text.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/history_commands.h"
 #include "render/state/html_state.h"
-#include "tests/app/session_fixtures.h"
+#include "tests/app/workspace_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -92,7 +92,7 @@ struct Window {
         workspace.autosaves().UseFolder(folder.autosave_folder());
         workspace.Flush();
         ui.last_shown = LastShownOf(workspace);
-        workspace = std::move(session::StartWorkspace({}, ui, folder.autosave_folder()).value());
+        workspace = std::move(core::StartWorkspace({}, ui, folder.autosave_folder()).value());
         Settle();
     }
     void NextPage() {
@@ -104,7 +104,7 @@ struct Window {
     // Returns how many runs of the recent work have `text` in their autosave.
     [[nodiscard]] int CountWorkWith(const std::string& text) const {
         int count = 0;
-        for (const session::AutosaveRecord& record : workspace.autosaves().List())
+        for (const core::AutosaveRecord& record : workspace.autosaves().List())
             count += raft::HasSubstring(workspace.autosaves().Read(record.id).value().text, text);
         return count;
     }
@@ -121,7 +121,7 @@ struct Window {
 
     std::filesystem::path previous_folder = std::filesystem::current_path();
     TempDir folder;
-    session::Workspace workspace{session::SandboxScript()};
+    core::Workspace workspace{core::SandboxScript()};
     views::UiState ui{.reduced_motion = true};
     InputDriver driver{workspace, ui};
 };
@@ -139,7 +139,7 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
     window.Save();
     CHECK(window.ui.dialogs.empty());
     CHECK(window.FileHas("demo.raft", "crash S1"));
-    const session::AutosaveId first_id = window.workspace.top().autosave.id;
+    const core::AutosaveId first_id = window.workspace.top().autosave.id;
 
     SUBCASE("a new cluster") {
         window.Do("cluster 7");
@@ -198,7 +198,7 @@ TEST_CASE("saving: a saved run is listed by its name, and reopens in the sandbox
     window.OpenDialog(Dialog::kRecentWork);
     CHECK(FindFrameText("demo.raft"));
     window.workspace.Apply(views::OpenScenario{"demo.raft"});
-    CHECK(window.workspace.run().script().kind == session::RunKind::kSandbox);
+    CHECK(window.workspace.run().script().kind == core::RunKind::kSandbox);
 }
 
 TEST_CASE("quitting: a run that autosave keeps needs no question") {
@@ -259,12 +259,12 @@ TEST_CASE("saving: a clip does not replace a file that has appeared during its e
 }
 
 TEST_CASE("saving: on any page of a scenario or a lecture, the saved script runs to its end") {
-    for (const session::Scenario& scenario : session::Scenarios()) {
-        if (RecordsAnswers(session::LoadBuiltin(scenario.id).value().kind)) continue;
+    for (const core::Scenario& scenario : core::Scenarios()) {
+        if (RecordsAnswers(core::LoadBuiltin(scenario.id).value().kind)) continue;
         for (const char* const line : {"bookmark \"mine\"", "put mine 1"}) {
             for (const std::size_t page : {1U, 2U, 6U}) {
                 INFO(scenario.id, ", page ", page, ", ", std::string(line));
-                session::Workspace workspace(ScriptOf(scenario.script_text));
+                core::Workspace workspace(ScriptOf(scenario.script_text));
                 workspace.Narrate();
                 workspace.run().GoToPage(page);
                 workspace.Apply(views::RunCommandText{line});
@@ -469,7 +469,7 @@ TEST_CASE("saving: the sandbox leads back to the slide from which it was opened"
     window.ui.in_present_mode = false;
     window.Settle();
     window.Click("Sandbox");
-    REQUIRE(window.workspace.run().script().kind == session::RunKind::kSandbox);
+    REQUIRE(window.workspace.run().script().kind == core::RunKind::kSandbox);
     window.Click("Backtotheslide");
     CHECK(window.workspace.run().narration().page == 2);
 }
@@ -569,9 +569,9 @@ TEST_CASE("saving: the start page resumes a script that was left at its first st
 
 TEST_CASE("saving: it asks again if the file changes while the question is open") {
     Window window;
-    window.folder.Write("demo.raft", session::MarkAsSavedRun("cluster 5\n"));
+    window.folder.Write("demo.raft", core::MarkAsSavedRun("cluster 5\n"));
     window.Save("demo");
-    window.folder.Write("demo.raft", session::MarkAsSavedRun("cluster 5 # Newer\n"));
+    window.folder.Write("demo.raft", core::MarkAsSavedRun("cluster 5 # Newer\n"));
     window.Click("Replace");
     CHECK(FindFrameText("changedelsewhere"));
     REQUIRE(window.FileHas("demo.raft", "Newer"));

@@ -13,21 +13,21 @@
 #include <string>
 #include <vector>
 
-#include "app/session/runs/run_text.h"
-#include "app/session/storage/settings.h"
-#include "app/session/workspace/start.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/storage/settings.h"
+#include "app/core/workspace/start.h"
 #include "app/shell/dispatch.h"
 #include "app/shell/follow_workspace.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "tests/app/session_fixtures.h"
+#include "tests/app/workspace_fixtures.h"
 #include "tests/seeds.h"
 
 namespace app::seven_rules_test {
 
 namespace {
 
-using session::AutosaveId;
+using core::AutosaveId;
 using Keys = std::vector<std::string>;
 
 constexpr std::size_t kSlideCount = 4;
@@ -78,8 +78,8 @@ enum class Screen : std::uint8_t { kSandbox, kSlide, kDetour, kLesson };
 
 struct Window {
     views::UiState ui{};
-    std::optional<session::SettingsFile> settings{};
-    std::optional<session::Workspace> workspace{};
+    std::optional<core::SettingsFile> settings{};
+    std::optional<core::Workspace> workspace{};
 
     Screen screen = Screen::kSandbox;
     ModelRun run{};  // Empty on a slide and in a lesson.
@@ -126,7 +126,7 @@ class Model {
         window.settings.emplace(folder_.At("settings.json")).Load(window.ui);
         window.ui.last_shown = last_shown;
         window.workspace =
-            std::move(session::StartWorkspace({}, window.ui, folder_.autosave_folder()).value());
+            std::move(core::StartWorkspace({}, window.ui, folder_.autosave_folder()).value());
         window.written_ids.clear();
         Settle(window);
         window.ui.toast_text.clear();
@@ -250,7 +250,7 @@ class Model {
         Do(window, views::OpenScenario{folder_.At("lesson.raft")});
         Show(window, Screen::kLesson);
         window.ui.toast_text.clear();  // It says that the lesson was resumed.
-        const session::Run& run = window.workspace->run();
+        const core::Run& run = window.workspace->run();
         REQUIRE(run.narration().page == lesson_page_);
         REQUIRE_FALSE(run.narration().task_has_actions);
         REQUIRE(run.lesson().lesson_runner().answers().empty() == (lesson_page_ < kPageOfTask));
@@ -319,8 +319,8 @@ class Model {
         const std::string name = AnyName();
         if (!files_.contains(name) || files_[name].written_text) return;
         Do(window, views::OpenScenario{folder_.At(name)});
-        REQUIRE(window.workspace->run().script().kind == session::RunKind::kSandbox);
-        window.workspace->run().history().Go(session::EndOfRun(window.workspace->run().history()));
+        REQUIRE(window.workspace->run().script().kind == core::RunKind::kSandbox);
+        window.workspace->run().history().Go(core::EndOfRun(window.workspace->run().history()));
         Show(window, Screen::kSandbox,
              {.keys = files_[name].keys, .file = name, .file_text = files_[name].saved_text});
     }
@@ -364,7 +364,7 @@ class Model {
             return ShowEntry(window, window.run.id);
         if (window.screen == Screen::kSandbox || window.screen == Screen::kLesson || has_mistake_) {
             Do(window, views::ResolveDamagedFile{false});
-            Do(window, views::OpenScenario{session::kDefaultScenario});
+            Do(window, views::OpenScenario{core::kDefaultScenario});
             return NewSandbox(window);
         }
         window.lecture_version = lecture_version_;
@@ -374,11 +374,11 @@ class Model {
     // ---- The comparison ----
 
     void Check(const Window& window) {
-        const session::Run& run = window.workspace->run();
+        const core::Run& run = window.workspace->run();
         REQUIRE(KeysIn(SavedRunText(run)) == window.run.keys);
         REQUIRE(window.ui.toast_text.empty());  // Rule 7.
         if (window.screen == Screen::kSlide) {
-            session::Run as_written(ScriptOf(LectureText(window.lecture_version)));
+            core::Run as_written(ScriptOf(LectureText(window.lecture_version)));
             as_written.GoToPage(window.slide);
             REQUIRE(run.narration().page == window.slide);
             REQUIRE(run.narration().text == as_written.narration().text);
@@ -393,11 +393,11 @@ class Model {
             REQUIRE((file.written_text || !raft::HasSubstring(text, "Version")));
         }
         // A third window sees only what is on disk.
-        session::Autosaves autosaves;
+        core::Autosaves autosaves;
         autosaves.UseFolder(folder_.autosave_folder());
-        const std::vector<session::AutosaveRecord> records = autosaves.List();
+        const std::vector<core::AutosaveRecord> records = autosaves.List();
         REQUIRE(records.size() == entries_.size());
-        for (const session::AutosaveRecord& record : records) {
+        for (const core::AutosaveRecord& record : records) {
             const ModelRun& entry = entries_.at(record.id);
             REQUIRE(KeysIn(autosaves.Read(record.id).value().text) == entry.keys);
             REQUIRE(record.is_from_course == entry.is_from_course);

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "app/cli/render_command.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/figures/export_setup.h"
-#include "app/session/workspace/open_script.h"
 #include "app/shell/frame.h"
 #include "render/screen/screen.h"
 #include "render/state/view_kinds.h"
@@ -20,7 +20,7 @@ namespace views = render::views;
 
 namespace {
 
-std::vector<DrawnWord> WordsOf(session::Workspace& workspace, std::vector<const char*> call) {
+std::vector<DrawnWord> WordsOf(core::Workspace& workspace, std::vector<const char*> call) {
     call.insert(call.begin(), {"x", "--size", "1280x720", "-o"});
     cli::CommandLine args("render", {call.begin(), call.end()});
     cli::RenderOptions options;
@@ -61,7 +61,7 @@ std::string WordOfWindowIn(std::string text) {
 
 TEST_CASE("render: no view contains interactive-only text, at the start or in mid-run") {
     for (const raft::sim::Micros at : {0, 600'000}) {
-        session::Workspace workspace{session::LoadScript("leader-crash").value()};
+        core::Workspace workspace{core::LoadScript("leader-crash").value()};
         workspace.run().document().SkipTo(at);
         CHECK(WordOfWindowIn(TextOf(WordsOf(workspace, {"a.png"}))) != "");
         for (const views::ViewSpec& row : views::kViewSpecs) {
@@ -77,13 +77,13 @@ TEST_CASE("render: no view contains interactive-only text, at the start or in mi
             CHECK(WordOfWindowIn(exports::SvgOf(figure.value())) == "");
         }
     }
-    session::Workspace lesson{session::LoadScript("lesson-04-log-replication").value()};
+    core::Workspace lesson{core::LoadScript("lesson-04-log-replication").value()};
     lesson.run().GoToPage(2);
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }
 
 TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
-    session::Workspace workspace{session::LoadScript("leader-crash").value()};
+    core::Workspace workspace{core::LoadScript("leader-crash").value()};
     int large = 0;
     for (const DrawnWord& word : WordsOf(workspace, {"a.mp4", "--title", "Takeover"})) {
         if ((word.text.starts_with("Takeover") || word.text.starts_with("five")) &&

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/sim/types/print.h"
 #include "render/course/course.h"
@@ -139,7 +139,7 @@ void CheckLogsStay(const Picture& now, const Picture& before) {
 class Reader {
   public:
     Reader(const std::string& id, render::Vec2 size)
-        : workspace_(session::LoadScript(id).value()), driver_(workspace_, ui_, size) {
+        : workspace_(core::LoadScript(id).value()), driver_(workspace_, ui_, size) {
         workspace_.Narrate();
     }
 
@@ -239,7 +239,7 @@ class Reader {
         CHECK(servers_stay);
     }
 
-    session::Workspace workspace_;
+    core::Workspace workspace_;
     views::UiState ui_{};
     InputDriver driver_;
     std::vector<render::Vec2> last_centers_{};
@@ -311,7 +311,7 @@ std::vector<std::string> OverlapsOf(views::UiState& ui) {
 
 TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or on its way") {
     const auto read = [](const std::string& id, raft::Language language) {
-        session::Workspace workspace(session::LoadScript(id).value());
+        core::Workspace workspace(core::LoadScript(id).value());
         views::UiState ui{.language = language, .reduced_motion = true};
         InputDriver driver(workspace, ui, {390, 664});
         const auto draw = [&] {
@@ -339,7 +339,7 @@ TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or o
             report(OverlapsOf(ui), ", halfway to page ");
         }
     };
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         if (!scenario.is_core) continue;
         read(scenario.id, raft::Language::kEnglish);
         read(scenario.id, raft::explain::NextLanguage(raft::Language::kEnglish));
@@ -347,14 +347,14 @@ TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or o
 }
 
 TEST_CASE("stable picture: rows and servers keep their places, and a new example is marked") {
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         CAPTURE(scenario.id);
         Reader(scenario.id, {1280, 720}).ReadAll();
     }
 }
 
 TEST_CASE("stable picture: on a phone, the heading of a side does not slide through the ring") {
-    session::Workspace workspace(session::LoadScript("lesson-03-terms").value());
+    core::Workspace workspace(core::LoadScript("lesson-03-terms").value());
     views::UiState ui;
     InputDriver driver(workspace, ui, {390, 664});
     for (std::size_t page = 1; page <= 8; ++page) {
@@ -373,7 +373,7 @@ TEST_CASE("stable picture: on a phone, the heading of a side does not slide thro
 
 TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appear") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 664}}) {
-        session::Workspace workspace(ScriptOf(
+        core::Workspace workspace(ScriptOf(
             "# lesson: 1\ncluster 3\nshow ring\nsay \"One.\"\nshow ring logs\nsay \"Two.\"\n"));
         views::UiState ui{.reduced_motion = true};
         InputDriver driver(workspace, ui, size);
@@ -390,7 +390,7 @@ TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appea
 }
 
 TEST_CASE("stable picture: a note on a server stays in the cluster, whichever tab is open") {
-    session::Workspace workspace(ScriptOf(
+    core::Workspace workspace(ScriptOf(
         "seed 9\ncluster 3\nrun until leader S1\nnote S1 \"the leader\"\nsay \"S1 leads.\"\n"));
     workspace.run().GoToPage(1);
     for (const views::ViewKind tab : {views::ViewById("events"), views::ViewById("terms"),
@@ -407,11 +407,11 @@ TEST_CASE("stable picture: a note on a server stays in the cluster, whichever ta
 }
 
 TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back in time") {
-    session::LoadedScript script = ScriptOf(
+    core::LoadedScript script = ScriptOf(
         "cluster 3\nask \"Well?\"\nchoice \"Yes\" right\nchoice \"No\" wrong shows \"later\"\n"
         "scene \"later\"\ncrash S1\nsay \"S1 is down.\"\n");
     script.kind = raft::course::RunKind::kOtherLesson;
-    session::Workspace workspace(std::move(script));
+    core::Workspace workspace(std::move(script));
     workspace.run().GoToPage(1);
     workspace.Apply(views::GiveAnswer{1});
     REQUIRE(workspace.origin() != nullptr);

@@ -4,11 +4,11 @@
 
 #include <string>
 
+#include "app/core/scripts/link.h"
+#include "app/core/storage/settings.h"
+#include "app/core/workspace/address.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure.h"
-#include "app/session/scripts/link.h"
-#include "app/session/storage/settings.h"
-#include "app/session/workspace/address.h"
 #include "raft/verify/reconstruct/state_table.h"
 #include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
@@ -21,12 +21,12 @@ namespace {
 std::string clipboard;
 
 struct EditorFixture {
-    session::Workspace workspace;
+    core::Workspace workspace;
     views::UiState ui{.link_base_url = "https://example.org/"};
     InputDriver driver{workspace, ui};
 
     explicit EditorFixture(const std::string& script = "cluster 3\n")
-        : workspace(session::LoadScriptText("test", script).value()) {
+        : workspace(core::LoadScriptText("test", script).value()) {
         ImGuiPlatformIO& platform = ImGui::GetPlatformIO();
         platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return clipboard.c_str(); };
         platform.Platform_SetClipboardTextFn = [](ImGuiContext*, const char* text) {
@@ -108,13 +108,13 @@ TEST_CASE("state editor: the table survives a restart") {
         fixture.Type("P1");
         fixture.Press(ImGuiKey_Tab, 5);
         fixture.Press(ImGuiKey_Space, 2);
-        settings = session::SettingsText(fixture.ui);
+        settings = core::SettingsText(fixture.ui);
     }
     EditorFixture fixture;
-    CHECK(session::ApplySettings(settings, fixture.ui).empty());
+    CHECK(core::ApplySettings(settings, fixture.ui).empty());
     fixture.Open();
     fixture.Click("Copylink");
-    session::OpenLink(fixture.workspace, fixture.ui, clipboard);
+    core::OpenLink(fixture.workspace, fixture.ui, clipboard);
     fixture.Settle();
     CHECK(FindFrameText("P1Candidate"));
     CHECK(FindFrameText("P5Follower"));
@@ -171,7 +171,7 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     CHECK(fixture.ui.page == views::Page::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
-    session::OpenLink(fixture.workspace, fixture.ui, clipboard);
+    core::OpenLink(fixture.workspace, fixture.ui, clipboard);
     fixture.Settle();
     CHECK(FindFrameText("P2Candidate"));
     CHECK(FindFrameText("P5Follower"));

@@ -41,7 +41,7 @@ std::vector<float> HighlightCoordinates() {
 }
 
 struct Classroom {
-    session::Workspace workspace = PlayedToEnd(kCandidacy);
+    core::Workspace workspace = PlayedToEnd(kCandidacy);
     views::UiState ui{};
     InputDriver driver{workspace, ui};
 
@@ -152,7 +152,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: a screen reader hears the caption instea
 TEST_CASE("stepping: captions and controls are whole, on a projector and on a phone") {
     for (const bool is_phone : {false, true}) {
         exports::OffscreenRenderer screen({is_phone ? 360 : 1280, 720});
-        session::Workspace workspace =
+        core::Workspace workspace =
             PlayedToEnd(std::string(kCandidacy) + "run 100ms\nput x 1\nrun 100ms\nadd S6\n");
         for (int press = 0; press < 12; ++press) {
             views::UiState ui{.language = press % 3 == 2 ? kChinese : raft::Language::kEnglish,

@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/image.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -123,7 +123,7 @@ struct Window {
         CHECK(exports::WritePng(image, std::string(folder) + "/" + name).ok());
     }
 
-    session::Workspace workspace{session::LoadScript("first-election").value()};
+    core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui{};
     InputDriver driver{workspace, ui};
 };

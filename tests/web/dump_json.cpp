@@ -3,16 +3,16 @@
 #include <cstdio>
 #include <string>
 
-#include "app/session/scripts/json.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
+#include "app/core/scripts/json.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 
 int main() {
     using Stop = raft::sim::ScriptRunner::Stop;
-    for (const auto& scenario : app::session::Scenarios()) {
-        const auto loaded = app::session::LoadScript(scenario.id);
+    for (const auto& scenario : app::core::Scenarios()) {
+        const auto loaded = app::core::LoadScript(scenario.id);
         if (!loaded.ok()) return 1;
         std::printf("== %s\n", scenario.id.c_str());
         raft::sim::History history;
@@ -20,7 +20,7 @@ int main() {
         for (auto stop = Stop::kReachedLimit; stop != Stop::kFinished && stop != Stop::kProblem;) {
             stop = runner.Advance(history, history.now() + raft::sim::kSecond);
             for (const raft::sim::Event& event : history.cluster().events()) {
-                std::puts(app::ToJsonLine(app::session::EventJson(event)).c_str());
+                std::puts(app::ToJsonLine(app::core::EventJson(event)).c_str());
             }
             history.ClearEvents();
         }

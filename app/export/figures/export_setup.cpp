@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include "app/core/runs/export_script.h"
 #include "app/export/figures/slides.h"
-#include "app/session/runs/export_script.h"
 #include "render/state/layout.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/theme.h"
@@ -29,7 +29,7 @@ std::optional<views::ViewKind> RequestedTab(const views::ExportOptions& options)
 
 // Enlarges the UI to the layout of a small window, since videos are read from far away.
 // REQUIRES: `ui.bare_layout` and `ui.theme` are set.
-void ScaleForVideo(views::UiState& ui, views::PixelSize size, const session::LoadedScript& script) {
+void ScaleForVideo(views::UiState& ui, views::PixelSize size, const core::LoadedScript& script) {
     const render::Vec2 pixels{static_cast<float>(size.width), static_cast<float>(size.height)};
     const float height = HasLessonLayout(script.kind) ? 630 : 540;
     const float aspect = ui.bare_layout->main_view_only ? 1.3F : 16.0F / 9;
@@ -49,15 +49,14 @@ bool IsSlide(const views::ExportOptions& options) {
     return options.main_view_only || (options.video && !OpensWindowPanel(options));
 }
 
-session::Workspace WorkspaceFor(const views::ExportOptions& options, session::LoadedScript script) {
+core::Workspace WorkspaceFor(const views::ExportOptions& options, core::LoadedScript script) {
     if ((IsSlide(options) || options.figure) && !options.page) RemoveInvitations(script);
     // Otherwise the first frame would switch to the tab that the scenario prefers.
     if (const auto tab = RequestedTab(options)) script.dock_view_id = views::RowOf(*tab).id;
-    return session::Workspace(std::move(script));
+    return core::Workspace(std::move(script));
 }
 
-views::UiState UiStateFor(const views::ExportOptions& options,
-                          const session::LoadedScript& script) {
+views::UiState UiStateFor(const views::ExportOptions& options, const core::LoadedScript& script) {
     views::UiState ui;
     ui.is_screenshot = !options.video;
     ui.theme = options.theme;
@@ -88,11 +87,11 @@ views::UiState UiStateFor(const views::ExportOptions& options,
     return ui;
 }
 
-Result<session::Workspace> WorkspaceFor(session::Run& window, const views::UiState& window_ui,
-                                        const views::ExportRequest& request) {
-    const auto text = session::ExportScriptText(window, window_ui, request);
+Result<core::Workspace> WorkspaceFor(core::Run& window, const views::UiState& window_ui,
+                                     const views::ExportRequest& request) {
+    const auto text = core::ExportScriptText(window, window_ui, request);
     if (!text.ok()) return Error{text.error()};
-    auto script = session::LoadScriptText("", text.value());
+    auto script = core::LoadScriptText("", text.value());
     if (!script.ok()) return Error{script.error()};
     // A warning about an annotation should name the line that its author wrote.
     const auto& own_lines = window.script().script.lines;
@@ -105,7 +104,7 @@ Result<session::Workspace> WorkspaceFor(session::Run& window, const views::UiSta
     return WorkspaceFor(request.options, std::move(script.value()));
 }
 
-Result<Figure> DrawRequestedFigure(session::Run& window, const views::UiState& window_ui,
+Result<Figure> DrawRequestedFigure(core::Run& window, const views::UiState& window_ui,
                                    const views::ExportRequest& request) {
     if (request.experiment)
         return DrawFigure(*request.experiment, window_ui.language, FigureOptions().width_mm, false);
@@ -115,7 +114,7 @@ Result<Figure> DrawRequestedFigure(session::Run& window, const views::UiState& w
     return DrawFigure(replay.value().run(), ui, request.options.figure.value());
 }
 
-views::FigurePreview PreviewFigure(session::Run& window, const views::UiState& window_ui,
+views::FigurePreview PreviewFigure(core::Run& window, const views::UiState& window_ui,
                                    const views::ExportRequest& request) {
     const auto figure = DrawRequestedFigure(window, window_ui, request);
     if (!figure.ok()) return {.error = figure.error()};

@@ -2,9 +2,9 @@
 // and for the export dialog. This code does no file I/O, so the web build uses it too.
 #pragma once
 
+#include "app/core/workspace/workspace.h"
 #include "app/export/figures/figure.h"
 #include "app/os/result.h"
-#include "app/session/workspace/workspace.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -16,25 +16,23 @@ namespace app::exports {
 [[nodiscard]] bool IsSlide(const views::ExportOptions& options);
 
 // Returns a run at the start of `script`.
-[[nodiscard]] session::Workspace WorkspaceFor(const views::ExportOptions& options,
-                                              session::LoadedScript script);
+[[nodiscard]] core::Workspace WorkspaceFor(const views::ExportOptions& options,
+                                           core::LoadedScript script);
 // Returns the UI state for the screenshot, figure or video that `options` describes.
 [[nodiscard]] views::UiState UiStateFor(const views::ExportOptions& options,
-                                        const session::LoadedScript& script);
+                                        const core::LoadedScript& script);
 
 // ---- Exports from the window, whose run and UI state are `window` and `window_ui` ----
 
-// Returns a run at the start of the script that `session::ExportScriptText` generates.
-[[nodiscard]] Result<session::Workspace> WorkspaceFor(session::Run& window,
-                                                      const views::UiState& window_ui,
-                                                      const views::ExportRequest& request);
+// Returns a run at the start of the script that `core::ExportScriptText` generates.
+[[nodiscard]] Result<core::Workspace> WorkspaceFor(core::Run& window,
+                                                   const views::UiState& window_ui,
+                                                   const views::ExportRequest& request);
 // REQUIRES: `request` is for a figure or an experiment.
-[[nodiscard]] Result<Figure> DrawRequestedFigure(session::Run& window,
-                                                 const views::UiState& window_ui,
+[[nodiscard]] Result<Figure> DrawRequestedFigure(core::Run& window, const views::UiState& window_ui,
                                                  const views::ExportRequest& request);
 // The same, for display in the export dialog.
-[[nodiscard]] views::FigurePreview PreviewFigure(session::Run& window,
-                                                 const views::UiState& window_ui,
+[[nodiscard]] views::FigurePreview PreviewFigure(core::Run& window, const views::UiState& window_ui,
                                                  const views::ExportRequest& request);
 
 }  // namespace app::exports

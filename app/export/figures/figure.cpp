@@ -11,8 +11,8 @@
 #include <tuple>
 #include <utility>
 
+#include "app/core/scripts/assets.h"
 #include "app/export/images/headless_imgui.h"
-#include "app/session/scripts/assets.h"
 #include "app/shell/frame.h"
 #include "imgui.h"
 #include "raft/explain/summary/summary.h"
@@ -46,17 +46,17 @@ constexpr std::size_t kPageHeightMm = 220;
 
 // ---- The times shown in a figure ----
 
-using session::AnnotationLines;
-using session::AnnotationsBefore;
-using session::AnnotationsHere;
-using session::WithoutPageAnnotations;
+using core::AnnotationLines;
+using core::AnnotationsBefore;
+using core::AnnotationsHere;
+using core::WithoutPageAnnotations;
 
 // One point in time that the figure shows.
 struct Shot {
     // REQUIRES: `at` is positioned at that time.
-    Shot(session::Run& at, const FigureOptions& options, raft::Language language)
+    Shot(core::Run& at, const FigureOptions& options, raft::Language language)
         : run(&at),
-          settings(session::FigureSettingsHere(at, language)),
+          settings(core::FigureSettingsHere(at, language)),
           views(options.views),
           hidden_parts(options.hidden_parts) {
         for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
@@ -65,7 +65,7 @@ struct Shot {
         }
     }
 
-    session::Run* run;
+    core::Run* run;
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
@@ -87,16 +87,16 @@ std::string LetterOf(std::size_t panel) {
 }
 
 // Expands "bookmarks" to one entry per bookmark of the script.
-Result<std::vector<session::TimeSpec>> ExpandBookmarks(
-    const session::LoadedScript& script, const std::vector<session::TimeSpec>& requested_times) {
-    std::vector<session::TimeSpec> times;
-    for (const session::TimeSpec& time : requested_times) {
-        if (time != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
+Result<std::vector<core::TimeSpec>> ExpandBookmarks(
+    const core::LoadedScript& script, const std::vector<core::TimeSpec>& requested_times) {
+    std::vector<core::TimeSpec> times;
+    for (const core::TimeSpec& time : requested_times) {
+        if (time != core::TimeSpec{.kind = core::TimeSpec::Kind::kBookmark}) {
             times.push_back(time);
             continue;
         }
         const std::size_t count_before = times.size();
-        for (const session::ScriptBookmark& bookmark : session::LastingBookmarks(script))
+        for (const core::ScriptBookmark& bookmark : core::LastingBookmarks(script))
             times.push_back({.kind = time.kind, .bookmark_name = bookmark.name});
         if (times.size() > count_before) continue;
         return Error{
@@ -122,7 +122,7 @@ std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Languag
 
 // Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
 // go back in time, or start another cluster. REQUIRES: all runs are of one script.
-const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<Shot>& shots) {
+const raft::sim::Cluster* EarlierClusterOf(core::Run& run, const std::vector<Shot>& shots) {
     const raft::sim::History& history = run.history();
     for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
         const raft::sim::History& earlier = shot->run->history();
@@ -134,11 +134,10 @@ const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<
     return nullptr;
 }
 
-using Runs = std::vector<std::unique_ptr<session::Run>>;
+using Runs = std::vector<std::unique_ptr<core::Run>>;
 
 // Returns a run of `script` at each of `times`.
-Result<Runs> RunsAt(const session::LoadedScript& script,
-                    const std::vector<session::TimeSpec>& times) {
+Result<Runs> RunsAt(const core::LoadedScript& script, const std::vector<core::TimeSpec>& times) {
     const raft::sim::HistoryLimits limits = LimitsForOneOf(std::max<std::size_t>(times.size(), 1));
     // Copies of one run share its logs and its checkpoints, and have only their own event index.
     const raft::sim::HistoryLimits limits_of_copy{
@@ -147,18 +146,17 @@ Result<Runs> RunsAt(const session::LoadedScript& script,
     const bool has_one_cluster =
         std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
                               &raft::sim::Script::Line::command) <= 1;
-    std::optional<session::Run> finished;
+    std::optional<core::Run> finished;
     Runs runs;
-    for (const session::TimeSpec& time : times) {
+    for (const core::TimeSpec& time : times) {
         const bool seeks_back = has_one_cluster && !time.is_absolute();
         if (seeks_back && !finished) {
             finished.emplace(script, limits_of_copy);
             finished->document().FinishScript();
         }
-        session::Run& run = *runs.emplace_back(
-            seeks_back ? finished->Copy() : std::make_unique<session::Run>(script, limits));
-        if (const auto moved = session::GoToTime(run, time); !moved.ok())
-            return Error{moved.error()};
+        core::Run& run = *runs.emplace_back(
+            seeks_back ? finished->Copy() : std::make_unique<core::Run>(script, limits));
+        if (const auto moved = core::GoToTime(run, time); !moved.ok()) return Error{moved.error()};
         if (run.document().script_problem()) return Error{run.document().script_problem()->message};
         if (run.history().is_budget_exhausted()) {
             return Error{
@@ -170,7 +168,7 @@ Result<Runs> RunsAt(const session::LoadedScript& script,
 }
 
 // Returns the shots of the times in `options`, and stores their runs in `runs`.
-Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
+Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
                                   raft::Language language, Runs& runs) {
     const raft::sim::Script& script = run.script().script;
     const auto times = ExpandBookmarks(run.script(), options.times);
@@ -179,8 +177,8 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
     if (!reached.ok()) return Error{reached.error()};
     runs = std::move(reached.value());
     std::vector<Shot> shots;
-    for (const session::TimeSpec& time : times.value()) {
-        session::Run& shot_run = *runs[shots.size()];
+    for (const core::TimeSpec& time : times.value()) {
+        core::Run& shot_run = *runs[shots.size()];
         const raft::sim::EventId previous =
             shots.empty() ? 0 : shots.back().run->cluster().last_event();
         const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
@@ -236,9 +234,9 @@ Result<AnnotationTimes> AnnotationTimesOf(const Shot& shot) {
     for (const auto* line : shot.annotations) {
         const auto* const annotation = line->command.As<raft::sim::Annotation>();
         if (!annotation->time_range) continue;
-        const session::LoadedScript& script = shot.run->script();
-        const auto from = TimeOf(script, annotation->time_range->from, session::Edge::kBeginning);
-        const auto to = TimeOf(script, annotation->time_range->to, session::Edge::kEnd);
+        const core::LoadedScript& script = shot.run->script();
+        const auto from = TimeOf(script, annotation->time_range->from, core::Edge::kBeginning);
+        const auto to = TimeOf(script, annotation->time_range->to, core::Edge::kEnd);
         if (from.ok() && to.ok() && from.value() <= to.value()) {
             times[annotation] = {from.value(), to.value()};
             continue;
@@ -414,7 +412,7 @@ std::vector<PanelRow> RowsFor(std::span<const float> needs, float width, float g
 class FigureLayout {
   public:
     FigureLayout(const std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options,
-                 const session::ResolvedTimeRange& range, bool is_for_slides = false)
+                 const core::ResolvedTimeRange& range, bool is_for_slides = false)
         : drawing_slides_(is_for_slides),
           shots_(shots),
           ui_(ui),
@@ -483,7 +481,7 @@ class FigureLayout {
     }
 
     // See `FigureSteps::draw_other_state`. REQUIRES: `DrawSteps` has succeeded.
-    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Run& run) {
+    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(core::Run& run) {
         follows_motion_ = true;
         // Measurements of this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
@@ -1012,7 +1010,7 @@ class FigureLayout {
     const std::vector<Shot>& shots_;
     views::UiState& ui_;
     const FigureOptions& options_;
-    session::ResolvedTimeRange range_;
+    core::ResolvedTimeRange range_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;
@@ -1108,8 +1106,8 @@ raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count) {
     return limits;
 }
 
-Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {
-    if (options.use_serif_font && !session::FindAsset("fonts/Serif-Regular.ttf")) {
+Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOptions& options) {
+    if (options.use_serif_font && !core::FindAsset("fonts/Serif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
               "fonts-liberation2 and rebuild it, or omit --font")};
@@ -1117,8 +1115,8 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
     Runs runs;
     auto shots = ShotsOf(run, options, ui.language, runs);
     if (!shots.ok()) return Error{shots.error()};
-    const auto range = session::RangeOf(shots.value().front().run->script(), options.range_start,
-                                        options.range_end);
+    const auto range =
+        core::RangeOf(shots.value().front().run->script(), options.range_start, options.range_end);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
@@ -1193,13 +1191,13 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
         last_time = std::max(last_time, step.run->history().now());
     }
     // All steps share one time axis, except in the sequence diagram, which follows the step.
-    session::ResolvedTimeRange range;
+    core::ResolvedTimeRange range;
     if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last_time;
     const shell::ImguiContextScope scope;
     auto drawn =
         state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
     if (!drawn.ok()) return drawn;
-    drawn.value().draw_other_state = [state](session::Run& run) {
+    drawn.value().draw_other_state = [state](core::Run& run) {
         const shell::ImguiContextScope inner_scope;
         return state->layout->DrawOtherState(run);
     };

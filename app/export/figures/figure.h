@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/runs/run.h"
-#include "app/session/runs/time_spec.h"
+#include "app/core/runs/run.h"
+#include "app/core/runs/time_spec.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/display_list.h"
@@ -50,12 +50,12 @@ struct Figure {
 // narrower drawing is centered. Several times are labelled (a), (b), (c) and carry the script's
 // notes and arrows. Returns an error if a time never occurs in the run, or if part of the cluster
 // would not fit.
-[[nodiscard]] Result<Figure> DrawFigure(session::Run& run, views::UiState& ui,
+[[nodiscard]] Result<Figure> DrawFigure(core::Run& run, views::UiState& ui,
                                         const FigureOptions& options);
 
 // One step of a sequence of figures, such as slides.
 struct FigureStep {
-    session::Run* run = nullptr;  // Positioned at the step.
+    core::Run* run = nullptr;  // Positioned at the step.
     // The annotations among the script lines with these indexes are drawn.
     std::size_t first_line = 0;
     std::size_t end_line = 0;
@@ -81,7 +81,7 @@ struct FigureSteps {
     std::vector<raft::LocalizedText> warnings{};
     // Draws any other state of the same cluster with the same coordinates, without annotations and
     // alt text. Logs that are longer than those of `steps` get more columns, or an error.
-    std::function<Result<Step>(session::Run&)> draw_other_state{};
+    std::function<Result<Step>(core::Run&)> draw_other_state{};
 };
 
 // Draws each view at each step, at most `options.width` wide. Ignores the times in `options`.

@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/run_text.h"
+#include "app/core/workspace/workspace.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/slide_files.h"
 #include "app/export/images/cairo_canvas.h"
 #include "app/export/video/video.h"
 #include "app/os/desktop.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/run_text.h"
-#include "app/session/workspace/workspace.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/state/view_kinds.h"
 
@@ -55,9 +55,9 @@ std::string EncodePdf(std::span<const Figure> pages) {
 // ---- The export dialog ----
 
 // Draws `panels`, or else the steps of the open script or, if it has no texts, those of the run.
-static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_ui,
+static Result<Deck> DrawDeckOf(core::Run& run, const views::UiState& window_ui,
                                const std::vector<views::FigureMoment>& panels) {
-    const session::LoadedScript& open_script = run.script();
+    const core::LoadedScript& open_script = run.script();
     DeckPart part{.script = open_script, .is_summary = !panels.empty()};
     const auto is_page = [](const raft::sim::Script::Line& line) {
         return line.command
@@ -68,10 +68,10 @@ static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_u
         const views::ExportOptions options{.figure =
                                                FigureOptions{.views = {views::ViewById("logs")}}};
         const Result<std::string> text =
-            part.is_summary ? session::ExportScriptText(run, window_ui, {options, panels})
-                            : Result<std::string>(session::ReplayScriptText(run.document(), ""));
+            part.is_summary ? core::ExportScriptText(run, window_ui, {options, panels})
+                            : Result<std::string>(core::ReplayScriptText(run.document(), ""));
         if (!text.ok()) return Error{text.error()};
-        auto replay = session::LoadScriptText(open_script.path_or_id, text.value());
+        auto replay = core::LoadScriptText(open_script.path_or_id, text.value());
         if (!replay.ok()) return Error{replay.error()};
         part.script = std::move(replay.value());
         part.script.title = open_script.title;
@@ -80,8 +80,7 @@ static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_u
     return DrawDeck({part}, {.language = window_ui.language});
 }
 
-static views::FigurePreview PreviewFigureOrSlides(session::Run& run,
-                                                  const views::UiState& window_ui,
+static views::FigurePreview PreviewFigureOrSlides(core::Run& run, const views::UiState& window_ui,
                                                   const views::ExportRequest& request) {
     if (!request.is_slide_deck) return PreviewFigure(run, window_ui, request);
     const auto deck = DrawDeckOf(run, window_ui, request.moments);
@@ -89,7 +88,7 @@ static views::FigurePreview PreviewFigureOrSlides(session::Run& run,
     return {DrawDeckOverview(deck.value()).drawing};
 }
 
-static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& window_ui,
+static Result<Done> SaveFigureOrSlides(core::Run& run, const views::UiState& window_ui,
                                        const views::ExportRequest& request) {
     const std::string& path = request.options.output_path;
     if (request.is_slide_deck) {
@@ -112,7 +111,7 @@ static raft::Budget ExportBudget() {
     return {.should_yield = [deadline] { return std::chrono::steady_clock::now() >= deadline; }};
 }
 
-static Result<shell::SlowExport> StartPptx(session::Run& run, const views::UiState& window_ui,
+static Result<shell::SlowExport> StartPptx(core::Run& run, const views::UiState& window_ui,
                                            const views::ExportRequest& request) {
     if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
     auto deck = DrawDeckOf(run, window_ui, request.moments);
@@ -128,10 +127,10 @@ static Result<shell::SlowExport> StartPptx(session::Run& run, const views::UiSta
     });
 }
 
-static Result<shell::SlowExport> StartClip(session::Run& window, const views::UiState& window_ui,
+static Result<shell::SlowExport> StartClip(core::Run& window, const views::UiState& window_ui,
                                            const views::ExportRequest& request) {
     struct Clip {
-        session::Workspace replay;
+        core::Workspace replay;
         std::unique_ptr<VideoExport> job{};  // Refers to `replay`.
     };
     auto replay = WorkspaceFor(window, window_ui, request);
@@ -151,7 +150,7 @@ static Result<shell::SlowExport> StartClip(session::Run& window, const views::Ui
     });
 }
 
-static Result<shell::SlowExport> StartClipOrPptx(session::Run& run, const views::UiState& window_ui,
+static Result<shell::SlowExport> StartClipOrPptx(core::Run& run, const views::UiState& window_ui,
                                                  const views::ExportRequest& request) {
     return request.options.video ? StartClip(run, window_ui, request)
                                  : StartPptx(run, window_ui, request);

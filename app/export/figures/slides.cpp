@@ -12,9 +12,9 @@
 #include <utility>
 #include <variant>
 
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/time_spec.h"
 #include "app/export/images/headless_imgui.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/time_spec.h"
 #include "app/shell/frame.h"
 #include "raft/base/text.h"
 #include "raft/course/lessons/script_pages.h"
@@ -49,7 +49,7 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 
 struct StepList {
     bool has_pages = false;
-    std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
+    std::vector<core::ScriptBookmark> bookmarks{};  // Empty if there are pages.
     raft::explain::Summary summary{};  // Has no steps if there are pages, bookmarks or annotations.
     bool is_edited_summary = false;    // The bookmarks take the place of the steps of `summary`.
     std::size_t count = 1;
@@ -57,7 +57,7 @@ struct StepList {
 
 // One step, with a run that has been run up to it.
 struct SlideStep {
-    std::shared_ptr<session::Run> run{};
+    std::shared_ptr<core::Run> run{};
     std::size_t first_line = 0;  // Indexes of the script lines since the previous step.
     std::size_t end_line = 0;
     // The last event of the previous step, if that is in this step's past.
@@ -81,32 +81,32 @@ struct SlideStep {
     }
 };
 
-Error ErrorIn(const session::LoadedScript& script, const raft::LocalizedText& sentence) {
+Error ErrorIn(const core::LoadedScript& script, const raft::LocalizedText& sentence) {
     return Error{raft::FormatText(_("{file}: {sentence}"),
                                   {{"file", script.path_or_id}, {"sentence", sentence}})};
 }
 
-Error ErrorIn(const session::LoadedScript& script, const raft::sim::Script::Line& line,
+Error ErrorIn(const core::LoadedScript& script, const raft::sim::Script::Line& line,
               const raft::LocalizedText& sentence) {
     return ErrorIn(script, raft::FormatText(_("line {line}: {sentence}"),
                                             {{"line", line.line_number}, {"sentence", sentence}}));
 }
 
-bool IsBuiltinScenario(const session::LoadedScript& script) {
-    return !RecordsAnswers(script.kind) && session::FindScenario(script.path_or_id);
+bool IsBuiltinScenario(const core::LoadedScript& script) {
+    return !RecordsAnswers(script.kind) && core::FindScenario(script.path_or_id);
 }
 
 // Runs the whole script, so that a failing one is rejected before anything is drawn.
 Result<StepList> ListSteps(const DeckPart& part) {
-    const session::LoadedScript& script = part.script;
+    const core::LoadedScript& script = part.script;
     StepList list{.is_edited_summary = part.is_summary};
-    session::Run run(script);
+    core::Run run(script);
     const std::size_t page_count = run.GoToPage(SIZE_MAX);
     list.has_pages = page_count > 0;
     if (!list.has_pages) run.document().FinishScript();
     if (const auto& problem = run.document().script_problem())
         return ErrorIn(script, problem->message);
-    if (!list.has_pages) list.bookmarks = session::LastingBookmarks(script);
+    if (!list.has_pages) list.bookmarks = core::LastingBookmarks(script);
     const bool is_annotated =
         std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::Annotation>,
                             &raft::sim::Script::Line::command);
@@ -116,7 +116,7 @@ Result<StepList> ListSteps(const DeckPart& part) {
     const std::vector<raft::NodeId> hidden =
         FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
     for (raft::explain::SummaryStep& step : list.summary.steps) {
-        if (step.mark) step.mark = session::WithoutServers(*step.mark, hidden);
+        if (step.mark) step.mark = core::WithoutServers(*step.mark, hidden);
     }
     list.count =
         std::max({page_count, list.bookmarks.size(), list.summary.steps.size(), std::size_t{1}});
@@ -125,10 +125,10 @@ Result<StepList> ListSteps(const DeckPart& part) {
 
 // Returns the numbers of the steps to draw, in order.
 Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t count) {
-    std::vector<session::NumberRange> ranges = part.step_ranges;
+    std::vector<core::NumberRange> ranges = part.step_ranges;
     if (ranges.empty()) ranges.push_back({1, count});
     std::vector<std::size_t> numbers;
-    for (const session::NumberRange& range : ranges) {
+    for (const core::NumberRange& range : ranges) {
         if (range.first == 0 || range.last > count) {
             return ErrorIn(
                 part.script,
@@ -142,12 +142,12 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
 }
 
 // Plays a new run up to step `step_number`, with 1 / `run_count` of the usual history limit.
-Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_list,
+Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
                            std::size_t step_number, std::size_t run_count,
                            raft::Language language) {
     SlideStep step{.end_line = script.script.lines.size()};
     if (!step_list.bookmarks.empty()) {
-        const session::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
+        const core::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
         step.first_line = bookmark.first_line;
         step.end_line = bookmark.line;
         const auto& panel =
@@ -178,8 +178,8 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         step.summary = &step_list.summary;
         step.title = told.title.In(language);
     }
-    step.run = std::make_shared<session::Run>(std::move(script), LimitsForOneOf(run_count));
-    session::Run& run = *step.run;
+    step.run = std::make_shared<core::Run>(std::move(script), LimitsForOneOf(run_count));
+    core::Run& run = *step.run;
     if (step_list.has_pages) {
         if (step_number > 1) run.GoToPage(step_number - 1);
         step.first_line = step_number > 1 ? run.lesson().lesson_runner().page_end_line() : 0;
@@ -206,12 +206,12 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
 }
 
 // Returns nullopt if the script has no such page.
-std::optional<SlideStep> StepOfPage(const session::LoadedScript& script, std::size_t number,
+std::optional<SlideStep> StepOfPage(const core::LoadedScript& script, std::size_t number,
                                     raft::Language language) {
     constexpr std::size_t kHistoryShare = 16;  // A section keeps a run for each slide.
     raft::sim::HistoryLimits limits;
     limits.max_bytes /= kHistoryShare;
-    SlideStep step{std::make_shared<session::Run>(script, limits)};
+    SlideStep step{std::make_shared<core::Run>(script, limits)};
     step.run->GoToPage(number);
     const raft::course::Narration narration = step.run->narration();
     if (number == 0 || narration.page != number) return std::nullopt;
@@ -365,7 +365,7 @@ std::string RevealAnswer(const SlideStep& step, raft::Language language) {
         answer = actions.In(language);
     } else if (page.state == State::kQuestion && !page.answer_chooses_rule && !page.asks_for_step) {
         // Without a slide title, the first request only closes the vote.
-        session::LessonPlayer& lesson = step.run->lesson();
+        core::LessonPlayer& lesson = step.run->lesson();
         lesson.NextPage();
         answer = lesson.lesson_runner().judged_answer().correct_answer.In(language);
         if (answer.empty()) {
@@ -409,7 +409,7 @@ bool StepShows(const SlideStep& step, ScreenPart part) {
 }
 
 // Whether a text of the script is `about` this part of the picture.
-bool IsAbout(const session::LoadedScript& script, ScreenPart part) {
+bool IsAbout(const core::LoadedScript& script, ScreenPart part) {
     return std::ranges::any_of(script.script.lines, [&](const raft::sim::Script::Line& line) {
         const auto* const say = line.command.As<raft::sim::Say>();
         return say != nullptr && std::ranges::count(say->subjects, part) > 0;
@@ -430,7 +430,7 @@ bool NeedsFolding(std::span<const SlideStep> steps) {
 
 // Usually the cluster, and beside it the script's own view if that suits a slide, or else the logs.
 std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
-                                          const session::LoadedScript& script) {
+                                          const core::LoadedScript& script) {
     constexpr views::ViewKind kRing = views::ViewById("ring");
     constexpr views::ViewKind kLogs = views::ViewById("logs");
     const auto tab = views::FindViewById(script.dock_view_id);
@@ -819,7 +819,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     const auto draw = [&] {
         for (std::size_t i = 0; i < steps.size(); ++i) {
             if (steps[i].mark != nullptr &&
-                !session::CanDrawMark(figure_options.views, *steps[i].mark))
+                !core::CanDrawMark(figure_options.views, *steps[i].mark))
                 wanted[i].end_line = steps[i].end_line - 1;
         }
         return DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
@@ -868,7 +868,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
 // since more would be too small to read.
 std::vector<SlideStep> StepsToRecap(const SlideStep& recap, raft::Language language) {
     constexpr std::size_t kStepsMax = 6;
-    const session::LoadedScript& script = recap.run->script();
+    const core::LoadedScript& script = recap.run->script();
     const auto cluster_count = ClusterCountAt(script.script, recap.end_line);
     std::vector<SlideStep> steps;
     for (std::size_t page = recap.run->narration().page; page > 1 && steps.size() < kStepsMax;) {
@@ -966,7 +966,7 @@ Rect FigureBoxOf(const views::SlideContent& slide) {
 
 // Warns of the annotations among the lines from index `first` to `end`, and of the speaker notes
 // too if the lines belong to no slide.
-void WarnOfUnusedLines(const session::LoadedScript& script, std::size_t first, std::size_t end,
+void WarnOfUnusedLines(const core::LoadedScript& script, std::size_t first, std::size_t end,
                        bool lacks_slide, std::vector<raft::LocalizedText>& warnings) {
     const raft::MsgId reason =
         lacks_slide
@@ -1153,7 +1153,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         auto step = GoToStep(plan.part.script, plan.step_list, number, plan.step_numbers.size(),
                              options.language);
         if (!step.ok()) return Error{step.error()};
-        const session::Run& run = *step.value().run;
+        const core::Run& run = *step.value().run;
         // A step that only asks the student for an action would be a slide without any text.
         if (const raft::course::Narration page = run.narration();
             page.requested_action && page.text.empty() && page.slide.title.empty() &&
@@ -1180,8 +1180,8 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         }
         section.push_back(std::move(step.value()));
     }
-    const session::LoadedScript& script = plan.part.script;
-    if (plan.part.step_ranges.empty() && session::HasSlideTitles(script.script))
+    const core::LoadedScript& script = plan.part.script;
+    if (plan.part.step_ranges.empty() && core::HasSlideTitles(script.script))
         WarnOfUnusedLines(script, section.back().end_line, script.script.lines.size(), true,
                           deck.warnings);
     return AddSection(section, plan.part, options, slide_text, deck);
@@ -1192,14 +1192,14 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
 // The slides of the script in the window. They are laid out by section, when first asked for.
 class SlideShow {
   public:
-    SlideShow(const session::Run& run, const views::UiState& ui)
+    SlideShow(const core::Run& run, const views::UiState& ui)
         : part_{run.script()},
           options_{.language = ui.language, .theme = ui.theme},
           slide_text_(ui.theme) {
         part_.script.use_student_names = ui.uses_classroom_names;
     }
 
-    [[nodiscard]] bool IsFor(const session::Run& run, const views::UiState& ui) const {
+    [[nodiscard]] bool IsFor(const core::Run& run, const views::UiState& ui) const {
         using Line = raft::sim::Script::Line;
         return ui.language == options_.language && ui.theme == options_.theme &&
                ui.uses_classroom_names == part_.script.use_student_names &&
@@ -1212,7 +1212,7 @@ class SlideShow {
         return pages_[number].slide;
     }
 
-    [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(session::Run& run) {
+    [[nodiscard]] std::shared_ptr<const views::SlidePicture> PictureOf(core::Run& run) {
         const raft::course::Narration narration = run.narration();
         const bool is_moving = run.lesson().lesson_runner().animation_end_position().has_value();
         const std::size_t number = narration.page + (is_moving ? 1 : 0);
@@ -1294,7 +1294,7 @@ class SlideShow {
 
     // Returns the views for a side run, whose captions need the ring and, once there are entries,
     // the logs. A view that the slide names is kept. Empty if the slide's own layout suffices.
-    [[nodiscard]] static std::vector<views::ViewKind> SideRunViews(const session::Run& run,
+    [[nodiscard]] static std::vector<views::ViewKind> SideRunViews(const core::Run& run,
                                                                    const Page& page) {
         constexpr views::ViewKind kRing = views::ViewById("ring");
         constexpr views::ViewKind kLogs = views::ViewById("logs");
@@ -1336,7 +1336,7 @@ class SlideShow {
 };
 
 // REQUIRES: an `ImguiContextScope` exists.
-SlideShow& SlideShowOf(const session::Run& run, views::UiState& ui) {
+SlideShow& SlideShowOf(const core::Run& run, views::UiState& ui) {
     std::shared_ptr<SlideShow>& show = ui.view_state.Of<std::shared_ptr<SlideShow>>();
     if (show == nullptr || !show->IsFor(run, ui)) {
         show.reset();
@@ -1432,18 +1432,18 @@ Figure DrawDeckOverview(const Deck& deck) {
     return figure;
 }
 
-std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Run& run, views::UiState& ui) {
+std::shared_ptr<const views::SlidePicture> PresentedPicture(core::Run& run, views::UiState& ui) {
     const shell::ImguiContextScope scope;
     return SlideShowOf(run, ui).PictureOf(run);
 }
 
-std::shared_ptr<const views::SlideContent> PresentedSlide(session::Run& run, views::UiState& ui,
+std::shared_ptr<const views::SlideContent> PresentedSlide(core::Run& run, views::UiState& ui,
                                                           std::size_t number) {
     const shell::ImguiContextScope scope;
     return SlideShowOf(run, ui).SlideAt(number);
 }
 
-void RemoveInvitations(session::LoadedScript& script) {
+void RemoveInvitations(core::LoadedScript& script) {
     std::erase_if(script.script.lines, [](const raft::sim::Script::Line& line) {
         const auto* const say = line.command.As<raft::sim::Say>();
         return say != nullptr && say->is_invitation;

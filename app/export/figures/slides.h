@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/parse_values.h"
+#include "app/core/scripts/scenarios.h"
 #include "app/export/figures/figure.h"
-#include "app/session/scripts/parse_values.h"
-#include "app/session/scripts/scenarios.h"
 #include "render/course/slide.h"
 
 namespace app::exports {
@@ -19,8 +19,8 @@ namespace app::exports {
 // a script without pages it is a bookmark, and without bookmarks a step of the summary. If there is
 // none, or if the script annotates its end, the end is the only step.
 struct DeckPart {
-    session::LoadedScript script{};
-    std::vector<session::NumberRange> step_ranges{};  // Numbered from 1. Empty: all.
+    core::LoadedScript script{};
+    std::vector<core::NumberRange> step_ranges{};  // Numbered from 1. Empty: all.
     // Drawn side by side. Empty: the cluster and the logs, as far as the script uses them.
     std::vector<views::ViewKind> views{};
     bool is_summary = false;  // The bookmarks of the script are the panels of an edited summary.
@@ -67,13 +67,13 @@ struct Deck {
 
 // These implement `Platform::slide_picture` and `Platform::slide_at`. They lay a slide out when it
 // is first asked for, by replaying the script up to it, and keep the result in `ui`.
-[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Run& run,
+[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(core::Run& run,
                                                                           views::UiState& ui);
-[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(session::Run& run,
+[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(core::Run& run,
                                                                         views::UiState& ui,
                                                                         std::size_t number);
 
 // Removes the texts that invite the reader to experiment, which make no sense in an export.
-void RemoveInvitations(session::LoadedScript& script);
+void RemoveInvitations(core::LoadedScript& script);
 
 }  // namespace app::exports

@@ -12,8 +12,8 @@
 #include <map>
 #include <vector>
 
+#include "app/core/scripts/assets.h"
 #include "app/os/system.h"
-#include "app/session/scripts/assets.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
 
@@ -70,7 +70,7 @@ class Faces {
         static auto& face_cache = *new std::map<std::string, Face>;
         if (library == nullptr) FT_Init_FreeType(&library);
         Face& face = face_cache[name];
-        const auto bytes = session::FindAsset(name);
+        const auto bytes = core::FindAsset(name);
         if (face.cairo != nullptr || !bytes) return face;
         const auto* const data = reinterpret_cast<const FT_Byte*>(bytes->data());
         const auto size = static_cast<FT_Long>(bytes->size());

@@ -23,7 +23,7 @@ OffscreenRenderer::OffscreenRenderer(PixelSize size)
       rasterizer_(size),
       platform_(DesktopPlatform()) {}
 
-void OffscreenRenderer::Frame(session::Workspace& workspace, views::UiState& ui, float seconds) {
+void OffscreenRenderer::Frame(core::Workspace& workspace, views::UiState& ui, float seconds) {
     ui.scale = scale_ * ui.user_ui_scale;
     imgui_.Frame([&] { shell::RunFrame(workspace, ui, imgui_.fonts(), platform_, 0); }, seconds);
 }
@@ -33,7 +33,7 @@ const Image& OffscreenRenderer::Rasterize() {
     return rasterizer_.image();
 }
 
-Image DrawOffscreen(session::Workspace& workspace, views::UiState& ui, PixelSize size) {
+Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size) {
     OffscreenRenderer screen(size);
     // The layout, such as the number of log columns, settles in the second frame.
     constexpr int kFrames = 3;

@@ -3,10 +3,10 @@
 
 #include <span>
 
+#include "app/core/workspace/workspace.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/image.h"
 #include "app/export/images/rasterizer.h"
-#include "app/session/workspace/workspace.h"
 #include "app/shell/platform.h"
 #include "render/state/ui_state.h"
 
@@ -21,7 +21,7 @@ class OffscreenRenderer {
 
     // Runs one frame and applies its intents. Animations advance by `seconds` > 0, but no simulated
     // time passes. Nothing is rasterized.
-    void Frame(session::Workspace& workspace, views::UiState& ui, float seconds = 1.0F / 60);
+    void Frame(core::Workspace& workspace, views::UiState& ui, float seconds = 1.0F / 60);
     // Rasterizes the last frame. The next call updates the same image. REQUIRES: a frame has run.
     const Image& Rasterize();
     // The result of the last call of `Rasterize`.
@@ -39,7 +39,6 @@ class OffscreenRenderer {
 };
 
 // Returns a screenshot of the run in its current state. No time passes.
-[[nodiscard]] Image DrawOffscreen(session::Workspace& workspace, views::UiState& ui,
-                                  PixelSize size);
+[[nodiscard]] Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size);
 
 }  // namespace app::exports

@@ -27,7 +27,7 @@ Micros ShareOf(Micros value, Micros part, Micros whole) {
 }
 
 // Returns the effect of the latest round. Serving generated load counts as `kTraffic`.
-raft::sim::RoundTracker::Effect EffectToShow(session::Document& document) {
+raft::sim::RoundTracker::Effect EffectToShow(core::Document& document) {
     const raft::sim::Cluster& cluster = document.cluster();
     const auto find = [&](raft::sim::EventId id) { return document.Find(id); };
     if (raft::explain::IsUnderLoad(cluster) &&
@@ -40,7 +40,7 @@ raft::sim::RoundTracker::Effect EffectToShow(session::Document& document) {
 
 // ---- Planning ----
 
-EventPlayer::EventPlayer(session::Document document, End end) : end_(end) {
+EventPlayer::EventPlayer(core::Document document, End end) : end_(end) {
     if (end_.position) end_.time = end_.position->at;
     do {
         PlanUpToJump(document);
@@ -50,7 +50,7 @@ EventPlayer::EventPlayer(session::Document document, End end) : end_(end) {
     ShortenStretches(Effect::kDecision, 6 * kSecond);  // Such as elections that nobody wins.
 }
 
-void EventPlayer::PlanUpToJump(session::Document& document) {
+void EventPlayer::PlanUpToJump(core::Document& document) {
     raft::sim::History& history = document.history();
     const Place start = PlaceOf(document);
     spans_.push_back({history.now(), history.now(), start, Effect::kAction});
@@ -75,15 +75,15 @@ void EventPlayer::PlanUpToJump(session::Document& document) {
     }
     if (end_.time) Wait(document, *end_.time);
     AddSpan(document, round.HasInput(history) ? EffectToShow(document) : Effect::kNone);
-    for (session::SummaryStop& stop :
-         session::SummaryStopsOf(history, start.event, history.cluster().last_event())) {
+    for (core::SummaryStop& stop :
+         core::SummaryStopsOf(history, start.event, history.cluster().last_event())) {
         const Place place{start.jump_count, stop.step.last_event};
         stops_.push_back({place, std::move(stop)});
     }
     if (NextMoveDue(document)) Move(document);
 }
 
-void EventPlayer::AddSpan(const session::Document& document, Effect effect) {
+void EventPlayer::AddSpan(const core::Document& document, Effect effect) {
     // Playing times are relative to latency and timeouts, so that all clusters look alike.
     constexpr Micros kChangeFlight = 900 * kMillisecond;
     constexpr Micros kChangeMin = 300 * kMillisecond;
@@ -127,7 +127,7 @@ Micros EventPlayer::duration() const {
 
 // ---- Playing ----
 
-std::optional<EventPlayer::Stop> EventPlayer::PlayUntil(session::Document& document,
+std::optional<EventPlayer::Stop> EventPlayer::PlayUntil(core::Document& document,
                                                         Micros playing_time) {
     for (; next_span_ < spans_.size(); ++next_span_) {
         const Span& span = spans_[next_span_];
@@ -149,12 +149,12 @@ std::optional<EventPlayer::Stop> EventPlayer::PlayUntil(session::Document& docum
     return std::nullopt;
 }
 
-EventPlayer::Place EventPlayer::PlaceOf(const session::Document& document) {
+EventPlayer::Place EventPlayer::PlaceOf(const core::Document& document) {
     const raft::sim::History& history = document.history();
     return {history.jump_count() + history.restart_count(), history.cluster().last_event()};
 }
 
-std::optional<Micros> EventPlayer::NextMoveDue(session::Document& document) const {
+std::optional<Micros> EventPlayer::NextMoveDue(core::Document& document) const {
     const raft::sim::History& history = document.history();
     const bool has_ended = end_.position
                                ? history.position() >= *end_.position
@@ -166,12 +166,12 @@ std::optional<Micros> EventPlayer::NextMoveDue(session::Document& document) cons
     return end_.time && due > end_.time ? std::nullopt : due;
 }
 
-const raft::sim::Command* EventPlayer::NextCommand(const session::Document& document) const {
+const raft::sim::Command* EventPlayer::NextCommand(const core::Document& document) const {
     const raft::sim::History& history = document.history();
     return end_.position ? history.ActionAtCursor() : document.runner().NextCommand(history);
 }
 
-void EventPlayer::Move(session::Document& document) {
+void EventPlayer::Move(core::Document& document) {
     raft::sim::History& history = document.history();
     if (end_.position) {
         has_failed_ = !history.PassToNextAction() && !history.StepEvent();
@@ -181,7 +181,7 @@ void EventPlayer::Move(session::Document& document) {
     while (document.runner().is_seeking(history)) document.RunDueLines();
 }
 
-void EventPlayer::Wait(session::Document& document, Micros time) const {
+void EventPlayer::Wait(core::Document& document, Micros time) const {
     if (const auto due = NextMoveDue(document)) time = std::min(time, *due - 1);
     if (has_failed_ || time <= document.history().now()) return;
     if (end_.position) return document.history().RunUntil(time);

@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "app/session/runs/document.h"
-#include "app/session/runs/run_text.h"
+#include "app/core/runs/document.h"
+#include "app/core/runs/run_text.h"
 
 namespace app::exports {
 
@@ -34,13 +34,13 @@ class EventPlayer {
     };
     struct Stop {
         Place place{};
-        session::SummaryStop told{};
+        core::SummaryStop told{};
     };
 
     // Plans the playback from the position of `document` to `end`, by running this copy.
-    EventPlayer(session::Document document, End end);
+    EventPlayer(core::Document document, End end);
 
-    [[nodiscard]] static Place PlaceOf(const session::Document& document);
+    [[nodiscard]] static Place PlaceOf(const core::Document& document);
     // The playing time, excluding the stops.
     [[nodiscard]] raft::sim::Micros duration() const;
     // The stops in order. The caller may remove or reword them before playback.
@@ -49,7 +49,7 @@ class EventPlayer {
     // Plays until the total playing time is `playing_time`, or to the next stop, which is returned.
     // Ends early if the script fails or the history is full. REQUIRES: every call passes the
     // document that was planned for, which nothing else advances.
-    [[nodiscard]] std::optional<Stop> PlayUntil(session::Document& document,
+    [[nodiscard]] std::optional<Stop> PlayUntil(core::Document& document,
                                                 raft::sim::Micros playing_time);
 
   private:
@@ -65,18 +65,18 @@ class EventPlayer {
     };
 
     // Plays up to the end or through the next jump, and adds the spans and the stops on the way.
-    void PlanUpToJump(session::Document& document);
+    void PlanUpToJump(core::Document& document);
     // Adds the span from the last one to the current state. `Effect::kNone` stands for a wait.
-    void AddSpan(const session::Document& document, Effect effect);
+    void AddSpan(const core::Document& document, Effect effect);
     // Speeds up each stretch of spans with less than `effect` that plays for longer than `limit`.
     void ShortenStretches(Effect effect, raft::sim::Micros limit);
 
     // The time of the next move (see raft/sim/history/stepping.h); nullopt at the end.
-    [[nodiscard]] std::optional<raft::sim::Micros> NextMoveDue(session::Document& document) const;
-    [[nodiscard]] const raft::sim::Command* NextCommand(const session::Document& document) const;
-    void Move(session::Document& document);
+    [[nodiscard]] std::optional<raft::sim::Micros> NextMoveDue(core::Document& document) const;
+    [[nodiscard]] const raft::sim::Command* NextCommand(const core::Document& document) const;
+    void Move(core::Document& document);
     // Lets time pass up to `time`, but not up to the next move.
-    void Wait(session::Document& document, raft::sim::Micros time) const;
+    void Wait(core::Document& document, raft::sim::Micros time) const;
 
     End end_;
     bool has_failed_ = false;  // A move could not be made.

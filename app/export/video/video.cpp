@@ -68,7 +68,7 @@ std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps) {
 
 // One run through the timeline.
 struct VideoExport::Pass {
-    session::Workspace& workspace;
+    core::Workspace& workspace;
     views::UiState ui;
     VideoTimeline timeline;
     std::uint32_t fps;
@@ -99,7 +99,7 @@ VideoExport::VideoExport(VideoOptions video, PixelSize size, std::string path)
 
 VideoExport::~VideoExport() = default;
 
-Result<std::unique_ptr<VideoExport>> VideoExport::Start(session::Workspace& workspace,
+Result<std::unique_ptr<VideoExport>> VideoExport::Start(core::Workspace& workspace,
                                                         const views::UiState& ui,
                                                         const VideoOptions& video, PixelSize size,
                                                         const std::string& path) {
@@ -114,7 +114,7 @@ Result<std::unique_ptr<VideoExport>> VideoExport::Start(session::Workspace& work
 
     VideoOptions sample_options = video;
     sample_options.fps = std::min(video.fps, 2U);
-    job->sample_workspace_ = std::make_unique<session::Workspace>(workspace.run().script());
+    job->sample_workspace_ = std::make_unique<core::Workspace>(workspace.run().script());
     auto sample_timeline = VideoTimeline::Start(*job->sample_workspace_, sample_options);
     if (!sample_timeline.ok()) return Error{sample_timeline.error()};
     job->sample_pass_.reset(new Pass{*job->sample_workspace_, ui,

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "app/core/workspace/workspace.h"
 #include "app/export/images/offscreen.h"
 #include "app/export/video/video_encoder.h"
 #include "app/export/video/video_timeline.h"
 #include "app/os/result.h"
-#include "app/session/workspace/workspace.h"
 #include "raft/base/job.h"
 #include "render/state/ui_state.h"
 
@@ -40,7 +40,7 @@ class VideoExport : public raft::Job {
     // Moves `workspace` to the start of the video. Returns an error if `path` is not writable, or
     // for the reasons of `VideoTimeline::Start`. REQUIRES: `workspace` has just been opened, and
     // outlives the result.
-    [[nodiscard]] static Result<std::unique_ptr<VideoExport>> Start(session::Workspace& workspace,
+    [[nodiscard]] static Result<std::unique_ptr<VideoExport>> Start(core::Workspace& workspace,
                                                                     const views::UiState& ui,
                                                                     const VideoOptions& video,
                                                                     PixelSize size,
@@ -73,7 +73,7 @@ class VideoExport : public raft::Job {
     PixelSize size_;
     std::string path_;
     // A GIF needs its palette first. A pass at a low frame rate collects `color_counts_`.
-    std::unique_ptr<session::Workspace> sample_workspace_{};
+    std::unique_ptr<core::Workspace> sample_workspace_{};
     std::unique_ptr<Pass> sample_pass_;
     ColorCounts color_counts_{};
     std::unique_ptr<Pass> main_pass_;

@@ -29,7 +29,7 @@ constexpr Micros kFinalHold = 2 * kSecond;
 constexpr Micros kCaptionMin = 800 * kMillisecond;
 
 // Returns the simulated time that the rest of the script takes, not counting seeks.
-Micros TimeLeftInScript(const session::Run& run) {
+Micros TimeLeftInScript(const core::Run& run) {
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history = run.history();
     raft::sim::ScriptRunner runner = run.document().runner();
@@ -47,15 +47,15 @@ Micros TimeLeftInScript(const session::Run& run) {
 
 // Seeks to the start of the video, and returns its end. `End::time` is set unless the video ends
 // with the script, which has yet to run. `End::position` is set for an end at a named event.
-EventPlayer::End GoToStartOfVideo(session::Run& run, const VideoOptions& video,
-                                  const session::ResolvedTimeRange& range) {
+EventPlayer::End GoToStartOfVideo(core::Run& run, const VideoOptions& video,
+                                  const core::ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
     const auto& event_time_spec =
         video.range_end && !video.range_end->is_absolute() ? video.range_end : video.range_start;
     EventPlayer::End end;
     if (event_time_spec && !event_time_spec->is_absolute()) {
         // The branch that contains a named event is replayed. `RangeOf` has checked that it occurs.
-        (void)session::GoToTime(run, *event_time_spec);
+        (void)core::GoToTime(run, *event_time_spec);
         end.time = run.history().branches()[run.history().branch()].end_position.at;
         if (event_time_spec == video.range_end && event_time_spec->offset == 0)
             end.position = run.history().position();
@@ -106,13 +106,13 @@ Micros TimeToRead(const std::string& text) {
     return std::max(time, kReadingTimeMin);
 }
 
-bool PagesLeft(const session::Run& run) {
+bool PagesLeft(const core::Run& run) {
     const PageState state = run.narration().state;
     return state != PageState::kInactive && state != PageState::kEnded;
 }
 
 // Leaves the current page, or finishes the animation to the next one.
-void TurnPage(session::Workspace& workspace) {
+void TurnPage(core::Workspace& workspace) {
     workspace.Apply(views::PageRequest{});
     workspace.FinishWork();
 }
@@ -121,16 +121,15 @@ void TurnPage(session::Workspace& workspace) {
 
 // ---- Planning ----
 
-Result<VideoTimeline> VideoTimeline::Start(session::Workspace& workspace,
-                                           const VideoOptions& video) {
+Result<VideoTimeline> VideoTimeline::Start(core::Workspace& workspace, const VideoOptions& video) {
     VideoTimeline timeline(workspace, video.fps);
     const auto range =
-        session::RangeOf(workspace.saved_run().script(), video.range_start, video.range_end);
+        core::RangeOf(workspace.saved_run().script(), video.range_start, video.range_end);
     if (!range.ok()) return Error{range.error()};
     timeline.range_ = range.value();
     for (const VideoCaption& caption : video.captions) {
-        const auto from = session::TimeOf(workspace.saved_run().script(), caption.start_time,
-                                          session::Edge::kBeginning);
+        const auto from = core::TimeOf(workspace.saved_run().script(), caption.start_time,
+                                       core::Edge::kBeginning);
         if (!from.ok()) return Error{from.error()};
         timeline.captions_[from.value()] = caption.text;
     }
@@ -141,7 +140,7 @@ Result<VideoTimeline> VideoTimeline::Start(session::Workspace& workspace,
 }
 
 Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
-    session::Workspace& workspace = *workspace_;
+    core::Workspace& workspace = *workspace_;
     const std::size_t first_page =
         video.page_range ? static_cast<std::size_t>(video.page_range->first) : 1;
     const std::size_t page_count = workspace.run().GoToPage(first_page);
@@ -183,7 +182,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                              {{"time", raft::explain::TimeText(from + simulated_duration)},
                               {"text", late_caption->second}})};
     }
-    session::Document& document = workspace_->saved_run().document();
+    core::Document& document = workspace_->saved_run().document();
     const bool plays_rounds =
         !video.speed && document.cluster().Knows(raft::sim::Knowledge::kAllMessages);
     records_play_ = video.speed && !video.speed->is_fixed;
@@ -229,7 +228,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
 }
 
 void VideoTimeline::Rehearse() {
-    session::Workspace workspace(workspace_->run().script());
+    core::Workspace workspace(workspace_->run().script());
     workspace.run().document() = workspace_->run().document();
     VideoTimeline rehearsal = *this;
     rehearsal.workspace_ = &workspace;
@@ -281,7 +280,7 @@ std::size_t VideoTimeline::Next(views::UiState& ui) {
     const std::size_t frames = narrated_ ? NextOfPages(ui) : NextOfClip(ui);
     // The notice holds the script's latest text, which may no longer be true. An error stays, and
     // so does a text that the window's caption shows, because Play waits for it to be read.
-    session::Document& document = workspace_->run().document();
+    core::Document& document = workspace_->run().document();
     const bool has_window_caption = records_play_ && captions_.empty() && ui.caption_open;
     if (!document.script_problem() && !has_window_caption) document.MarkNoticeOutdated();
     if (!narrated_) UpdateExample();
@@ -315,7 +314,7 @@ void VideoTimeline::UpdateExample() {
 
 bool VideoTimeline::TellsLastStop() const {
     if (!last_stop_) return false;
-    const session::Document& document = workspace_->saved_run().document();
+    const core::Document& document = workspace_->saved_run().document();
     const EventPlayer::Place place = EventPlayer::PlaceOf(document);
     if (place == last_stop_->place) return true;
     // An action's caption stays while its consequences are shown.
@@ -343,7 +342,7 @@ bool VideoTimeline::UpdateCaption(views::UiState& ui) {
 
 std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
     Clip& clip = *clip_;
-    session::Document& document = workspace_->saved_run().document();
+    core::Document& document = workspace_->saved_run().document();
     const Micros frame = clip.next_frame;
     // Differences of absolute times keep rounding errors from accumulating.
     const Micros real_time =
@@ -374,7 +373,7 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
 }
 
 bool VideoTimeline::ContinuePlay(Micros real_time) {
-    session::Document& document = workspace_->run().document();
+    core::Document& document = workspace_->run().document();
     // Even the first frame plays for an instant, so that it shows the actions of its time.
     workspace_->Advance(std::max<Micros>(real_time, 1));
     workspace_->FinishWork();
@@ -413,7 +412,7 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
 }
 
 bool VideoTimeline::PlayToPage() {
-    session::Run& run = workspace_->run();
+    core::Run& run = workspace_->run();
     if (!run.lesson().lesson_runner().animation_end_position()) return false;
     // The lesson runner sets the pace, as it does in the window.
     run.lesson().Advance(kSecond / fps_);

@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "app/core/runs/time_spec.h"
+#include "app/core/scripts/parse_values.h"
+#include "app/core/workspace/workspace.h"
 #include "app/export/video/event_player.h"
 #include "app/export/video/video_encoder.h"
 #include "app/os/result.h"
-#include "app/session/runs/time_spec.h"
-#include "app/session/scripts/parse_values.h"
-#include "app/session/workspace/workspace.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -35,7 +35,7 @@ class VideoTimeline {
     // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
     // not exist, or if the video would be too long. REQUIRES: `workspace` has just been opened, and
     // outlives the result.
-    [[nodiscard]] static Result<VideoTimeline> Start(session::Workspace& workspace,
+    [[nodiscard]] static Result<VideoTimeline> Start(core::Workspace& workspace,
                                                      const VideoOptions& video);
 
     // Prepares the run and `ui` for the next image. Returns the number of frames for which that
@@ -61,7 +61,7 @@ class VideoTimeline {
         }
     };
 
-    VideoTimeline(session::Workspace& workspace, std::uint32_t fps)
+    VideoTimeline(core::Workspace& workspace, std::uint32_t fps)
         : workspace_(&workspace), fps_(fps) {}
 
     [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
@@ -88,9 +88,9 @@ class VideoTimeline {
     // The number of frames in `playing_time`, rounded up.
     [[nodiscard]] raft::sim::Micros FramesIn(raft::sim::Micros playing_time) const;
 
-    session::Workspace* workspace_;
+    core::Workspace* workspace_;
     std::uint32_t fps_;
-    session::ResolvedTimeRange range_{};
+    core::ResolvedTimeRange range_{};
     std::map<raft::sim::Micros, std::string> captions_{};
     std::optional<Clip> clip_{};        // The whole video, unless `narrated_`.
     std::size_t hold_frames_ = 0;       // Extra frames for the last image of a video without pages.

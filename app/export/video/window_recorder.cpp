@@ -12,8 +12,8 @@
 #include <thread>
 #include <utility>
 
+#include "app/core/storage/export_paths.h"
 #include "app/os/files.h"
-#include "app/session/storage/export_paths.h"
 
 namespace app::exports {
 
@@ -157,8 +157,8 @@ struct WindowRecorder::ActiveRecording {
         // Since the start, another window may have taken the name, or the folder may have moved.
         if (std::error_code error;
             std::filesystem::exists(path, error) || !CheckWritable(path).ok())
-            path = session::UnusedPath("recording", session::ExportFolder(),
-                                       std::filesystem::path(path).extension().string());
+            path = core::UnusedPath("recording", core::ExportFolder(),
+                                    std::filesystem::path(path).extension().string());
         return WriteFileAtomically(path, bytes.value());
     }
 };

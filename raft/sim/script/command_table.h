@@ -11,7 +11,7 @@
 // 4. Check whether the `without` clauses of the tasks in assets/scenarios should forbid it. The
 //    fuzzer and the menus use a command only if you add it to them.
 //
-// A query is answered separately in app/session/runs/drive.cpp and render/actions/typed_input.cpp.
+// A query is answered separately in app/core/runs/drive.cpp and render/actions/typed_input.cpp.
 #pragma once
 
 #include <array>

@@ -6,7 +6,7 @@
 
 #include "app/cli/render_command.h"
 #include "app/cli/subcommands.h"
-#include "app/session/workspace/start.h"
+#include "app/core/workspace/start.h"
 #include "raft/base/text.h"
 #include "render/state/view_kinds.h"
 #include "tests/translation_checks.h"
@@ -48,10 +48,10 @@ std::string MessageOf(Words words) {
 }  // namespace
 
 TEST_CASE("options: without arguments the window opens with its defaults") {
-    const session::StartOptions start = WindowOptionsOf({}).start;
+    const core::StartOptions start = WindowOptionsOf({}).start;
     CHECK(start.file.empty());
     CHECK(start.start_time == 0);
-    CHECK_FALSE(start.new_session);
+    CHECK_FALSE(start.starts_afresh);
     CHECK(start.speed == raft::explain::Speed{});
 }
 
@@ -63,7 +63,7 @@ TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme an
     CHECK(options.start.start_time == 300 * raft::sim::kMillisecond);
     CHECK(options.start.speed == raft::explain::FixedSpeed(0.02));
     CHECK(options.start.seed == 42);
-    CHECK(options.start.new_session);
+    CHECK(options.start.starts_afresh);
     CHECK(options.size == views::PixelSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
 }
@@ -198,11 +198,11 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
 }
 
 TEST_CASE("options: a duration is written as in a script") {
-    CHECK(session::ParseDuration("12.5ms") == 12'500);
-    CHECK(session::ParseDuration("2s") == 2 * raft::sim::kSecond);
-    CHECK_FALSE(session::ParseDuration("2").has_value());
-    CHECK_FALSE(session::ParseDuration("until leader").has_value());
-    CHECK_FALSE(session::ParseDuration("").has_value());
+    CHECK(core::ParseDuration("12.5ms") == 12'500);
+    CHECK(core::ParseDuration("2s") == 2 * raft::sim::kSecond);
+    CHECK_FALSE(core::ParseDuration("2").has_value());
+    CHECK_FALSE(core::ParseDuration("until leader").has_value());
+    CHECK_FALSE(core::ParseDuration("").has_value());
 }
 
 }  // namespace app::options_test

@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
-#include "app/session/scripts/json.h"
-#include "app/session/scripts/link.h"
-#include "app/session/workspace/learning.h"
+#include "app/core/scripts/json.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/course/help/faq.h"
 #include "raft/explain/events/describe.h"
@@ -217,7 +217,7 @@ TEST_CASE("real systems: the page and each bug's scenario name the releases that
     const Lines rows = LinesOf("real-systems.md", "|");
     const auto check = [&](const std::string& id, const std::string& release, bool is_measured) {
         INFO(id, ": ", release);
-        const auto script = session::FindScenario(id);
+        const auto script = core::FindScenario(id);
         REQUIRE(script);
         CHECK(script->find(release) != std::string_view::npos);
         int row_count = 0;
@@ -246,7 +246,7 @@ TEST_CASE("real systems: both languages have the same structure, and link to exi
     const Lines ids = LinkedScenarios("real-systems.md");
     CHECK_FALSE(ids.empty());
     CHECK(LinkedScenarios("real-systems.zh.md") == ids);
-    for (const std::string& id : ids) CHECK_MESSAGE(session::FindScenario(id), id);
+    for (const std::string& id : ids) CHECK_MESSAGE(core::FindScenario(id), id);
 }
 
 TEST_CASE("reference: the frequently asked questions") {
@@ -262,9 +262,8 @@ TEST_CASE("reference: the frequently asked questions") {
                         entry.answer.In(language) + "\n";
                 std::vector<std::string> links;
                 const std::string& id = entry.scenario_id;
-                const int line = render::views::ResultFor(entry, session::Scenarios()).script_line;
-                const std::string argument =
-                    line > 0 ? "'" + session::LinkToLine(id, line) + "'" : id;
+                const int line = render::views::ResultFor(entry, core::Scenarios()).script_line;
+                const std::string argument = line > 0 ? "'" + core::LinkToLine(id, line) + "'" : id;
                 if (!id.empty()) links.push_back(OpenCommand(argument, run));
                 if (!entry.source_url.empty())
                     links.push_back(std::string("[") + source + "](" + entry.source_url + ")");
@@ -294,7 +293,7 @@ TEST_CASE("reference: the help of every subcommand") {
 
 TEST_CASE("reference: the parameters of links") {
     std::string text = TableHead({"Parameter", "Example", "Meaning"});
-    for (const session::LinkParameter& row : session::LinkParameters()) {
+    for (const core::LinkParameter& row : core::LinkParameters()) {
         const std::string value = *row.example == '\0' ? "" : std::string("=") + row.example;
         text += Row({Code(row.key), Code(std::string(row.key) + value), row.description});
     }
@@ -330,15 +329,15 @@ TEST_CASE("reference: shortcuts, actions and views") {
 TEST_CASE("reference: every field of the state is described, and every kind of event is listed") {
     std::set<std::string> fields;
     std::map<std::string, EventExample> examples;
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        session::Workspace workspace = PlayedToEnd(scenario.script_text);
-        Json state = session::StateJson(workspace.run().history());
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
+        core::Workspace workspace = PlayedToEnd(scenario.script_text);
+        Json state = core::StateJson(workspace.run().history());
         state["messages"] = Json::array();  // Their fields are generated below.
         CollectFields(state, fields);
         for (raft::sim::EventId id = 1; id <= workspace.run().cluster().last_event(); ++id) {
             const auto* const event = workspace.run().document().Find(id);
             if (event == nullptr) continue;
-            Json json = session::EventJson(*event);
+            Json json = core::EventJson(*event);
             for (const char* common : {"id", "cause", "at_us"}) json.erase(common);
             EventExample& example = examples[json.at("kind")];
             if (example.json.is_null())

@@ -7,10 +7,10 @@
 #include <string>
 
 #include "app/cli/subcommands.h"
+#include "app/core/runs/export_script.h"
+#include "app/core/runs/time_spec.h"
 #include "app/export/figures/output_files.h"
 #include "app/os/files.h"
-#include "app/session/runs/export_script.h"
-#include "app/session/runs/time_spec.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "tests/app/helpers.h"
@@ -62,8 +62,8 @@ std::size_t CountOf(const std::string& svg, const std::string& label) {
 }
 
 render::views::SummaryFigure SummaryOf(const std::string& script) {
-    session::Workspace workspace = PlayedToEnd(script);
-    return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
+    core::Workspace workspace = PlayedToEnd(script);
+    return core::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
 }
 
 // Returns a run with long logs, in which the write of "x=N" has the index N.
@@ -201,11 +201,11 @@ TEST_CASE("render --summary: it adds no mark that the flags omit, and names an e
     const std::string saved =
         SummaryScriptOf(kStuck + kCommit + kHeal, {"--without", "committed,votes"});
     CHECK(HasSubstring(saved, "bookmarks --without committed,votes,commit,legend "));
-    session::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\nrun 300ms\n");
+    core::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\nrun 300ms\n");
     const auto warning_from = [&](const std::string& time) {
-        const auto start = session::ParseTimeSpec(time);
-        return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish,
-                                        {.range_start = start}, start.value().offset)
+        const auto start = core::ParseTimeSpec(time);
+        return core::SummaryFigureOf(workspace.run(), raft::Language::kEnglish,
+                                     {.range_start = start}, start.value().offset)
             .warning.english();
     };
     CHECK(HasSubstring(warning_from("5s"), "the run ends at 300.0 ms"));

@@ -9,7 +9,7 @@
 #include "app/os/files.h"
 #include "app/os/subprocess.h"
 #include "app/os/system.h"
-#include "tests/app/session_fixtures.h"
+#include "tests/app/workspace_fixtures.h"
 
 namespace app::os_test {
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/learning.h"
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "tests/translation_checks.h"
@@ -23,7 +23,7 @@ using render::views::SearchResult;
 using Kind = SearchResult::Kind;
 
 std::vector<SearchResult> Find(std::string_view query) {
-    static const render::views::CourseSearch search(session::Scenarios());
+    static const render::views::CourseSearch search(core::Scenarios());
     return search.Find(query);
 }
 
@@ -166,7 +166,7 @@ TEST_CASE("search: a query that names only terms finds their definitions among t
 }
 
 TEST_CASE("search: an id or a whole title comes first, and a question finds no command") {
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         INFO(scenario.id);
         const std::vector<SearchResult> results = Find(scenario.id);
         auto script = std::ranges::find_if(results, &SearchResult::is_script);
@@ -244,7 +244,7 @@ TEST_CASE("search: a name from the Cambridge lecture notes finds its meaning in 
 
 TEST_CASE("search: a page is found by its text and opened, also after a role play") {
     for (const char* id : {"lesson-12-follower-commit", "figure-8"}) {
-        const session::LoadedScript loaded = session::LoadBuiltin(id).value();
+        const core::LoadedScript loaded = core::LoadBuiltin(id).value();
         const auto& lines = loaded.script.lines;
         const auto last = std::find_if(lines.rbegin(), lines.rend(), [](const auto& line) {
             return line.command.template Is<raft::sim::Say>();
@@ -256,8 +256,8 @@ TEST_CASE("search: a page is found by its text and opened, also after a role pla
         CHECK(found->script_line == last->line_number);
 
         const std::string link =
-            session::ForStudent({.path = id, .script_line = found->script_line}, {}).path;
-        session::Run opened(loaded);
+            core::ForStudent({.path = id, .script_line = found->script_line}, {}).path;
+        core::Run opened(loaded);
         opened.GoToPage(std::stoul(link.substr(link.find('=') + 1)));
         CHECK(opened.narration().text == text);
     }
@@ -273,9 +273,9 @@ TEST_CASE("faq: a lesson opens at the page that answers the question") {
                     answered_by_whole_lesson.insert(entry.id);
                 continue;
             }
-            const int line = render::views::ResultFor(entry, session::Scenarios()).script_line;
-            const std::string link = session::LinkToLine(entry.scenario_id, line);
-            session::Run opened(session::LoadBuiltin(entry.scenario_id).value());
+            const int line = render::views::ResultFor(entry, core::Scenarios()).script_line;
+            const std::string link = core::LinkToLine(entry.scenario_id, line);
+            core::Run opened(core::LoadBuiltin(entry.scenario_id).value());
             opened.GoToPage(std::stoul(link.substr(link.find('=') + 1)));
             CHECK(opened.narration().text.english().starts_with(entry.caption_start));
         }
@@ -294,7 +294,7 @@ TEST_CASE("faq: each question names only an existing run, and is found in both l
             CHECK((entry.source_url.empty() || is_on("https://github.com/") ||
                    is_on("https://stackoverflow.com/") || is_on("https://www.zhihu.com/") ||
                    is_on("https://news.ycombinator.com/")));
-            CHECK((entry.scenario_id.empty() || session::FindScenario(entry.scenario_id)));
+            CHECK((entry.scenario_id.empty() || core::FindScenario(entry.scenario_id)));
             // With another word, so that the query is not the exact title.
             CHECK(RankOf(entry.id, "Raft: " + entry.question.english()) < 3);
             CHECK(RankOf(entry.id, "Raft " + entry.question.In(kChinese)) < 3);

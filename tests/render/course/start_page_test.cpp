@@ -91,7 +91,7 @@ TEST_CASE("start page: the documentation is offered only where it is published")
     CHECK(opened);
 }
 
-TEST_CASE("start page: a restored session is resumed unchanged") {
+TEST_CASE("start page: a restored run is resumed unchanged") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("Resume"));
     start.app_state.title = raft::LocalizedText("My run");
@@ -195,7 +195,7 @@ TEST_CASE("start page: the frequently asked questions can be read by topic") {
     CHECK(start.ShowsText("Raft is a consensus algorithm"));
 }
 
-TEST_CASE("start page: keys act on the live cluster, not on the session's") {
+TEST_CASE("start page: keys act on the live cluster, not on the run's") {
     StartScreen start;
     start.Play("cluster 3");
     const AppState demo = start.app_state;

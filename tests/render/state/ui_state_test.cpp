@@ -57,7 +57,7 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
                 const auto dialog = static_cast<Dialog>(rng.Below(kDialogCount));
                 // The overview of the slides closes by itself in a run that has none.
                 if (dialog == Dialog::kAllSlides) continue;
-                // Only the session's page has branches to rename.
+                // Only the run's page has branches to rename.
                 if (dialog == Dialog::kRenameBranch && page != Page::kRun) continue;
                 ui.Open(dialog);
                 std::erase(dialogs, dialog);

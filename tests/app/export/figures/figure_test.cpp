@@ -11,8 +11,8 @@
 #include <map>
 #include <set>
 
+#include "app/core/scripts/assets.h"
 #include "app/os/files.h"
-#include "app/session/scripts/assets.h"
 #include "raft/base/random.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "render/screen/screen.h"
@@ -32,7 +32,7 @@ using views::ViewKind;
 // Returns the SVG, or the error message.
 std::string TriedAs(const std::string& script, const exports::FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
-    session::Workspace workspace(ScriptOf(script));
+    core::Workspace workspace(ScriptOf(script));
     workspace.run().document().FinishScript();
     views::UiState ui;
     ui.language = language;
@@ -50,7 +50,7 @@ std::string DrawnAs(const std::string& script, const exports::FigureOptions& opt
 }
 
 exports::Figure FigureOf(const std::string& script, const exports::FigureOptions& options) {
-    session::Workspace workspace = PlayedToEnd(script);
+    core::Workspace workspace = PlayedToEnd(script);
     views::UiState ui;
     return exports::DrawFigure(workspace.run(), ui, options).value();
 }
@@ -61,8 +61,8 @@ std::string WarningsOf(const exports::Figure& figure) {
     return text;
 }
 
-session::TimeSpec At(const std::string& text) {
-    return session::ParseTimeSpec(text).value();
+core::TimeSpec At(const std::string& text) {
+    return core::ParseTimeSpec(text).value();
 }
 
 std::string OfGallery(const std::string& name) {
@@ -285,7 +285,7 @@ TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") 
     const std::string serif = DrawnAs(kRun, {.use_serif_font = true});
     CHECK(Has(serif, "'Times New Roman'"));
     CHECK_FALSE(Has(DrawnAs(kRun, {}), "Times"));
-    if (!session::FindAsset("fonts/Serif-Regular.ttf")) return;
+    if (!core::FindAsset("fonts/Serif-Regular.ttf")) return;
     // The advance widths of "term 1" in Times New Roman, in em: .278 .444 .333 .778 .25 .5
     CHECK(width(serif) == doctest::Approx(2.583).epsilon(0.01));
 }
@@ -616,7 +616,7 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     CHECK(Has(in_column(views::ViewById("clients")), ">C12<"));
     CHECK(Has(Read(in_column(views::ViewById("terms"))), "\n1 2 3 4 5 "));
     CHECK(Has(TriedAs(script + "load 200/s\nrun 1s\n",
-                      {.views = {views::ViewById("diagram")}, .range_start = session::TimeSpec()}),
+                      {.views = {views::ViewById("diagram")}, .range_start = core::TimeSpec()}),
               "limit is 400"));
     CHECK(Has(in_column(views::ViewById("events")), " earlier events<"));
     const std::string story = DrawnAs(
@@ -685,17 +685,17 @@ TEST_CASE("figure: a sequence diagram covers whole elections, without the wait b
 
 TEST_CASE("figure: moments can be named by events, and are described in drawing order") {
     const std::string script = OfGallery("figures-4-and-5.raft");
-    const auto time = [&](const char* name, session::Edge edge) {
-        const auto found = session::TimeOf(ScriptOf(script), At(name), edge);
+    const auto time = [&](const char* name, core::Edge edge) {
+        const auto found = core::TimeOf(ScriptOf(script), At(name), edge);
         return found.ok() ? raft::sim::PrintDuration(found.value()) : found.error().english();
     };
-    CHECK(time("election:2", session::Edge::kBeginning) == "300ms");
-    CHECK(time("election:2-10ms", session::Edge::kBeginning) == "290ms");
-    CHECK(time("election:3", session::Edge::kEnd) == "870ms");  // Nobody wins it.
-    CHECK(time("term:3+5ms", session::Edge::kEnd) == "775ms");
-    CHECK(time("crash:1", session::Edge::kEnd) == "750ms");
-    CHECK(time("election:5", session::Edge::kEnd) == "there is no election 5: this run has 4");
-    CHECK(Has(time("bookmark:gone", session::Edge::kEnd), "gone"));
+    CHECK(time("election:2", core::Edge::kBeginning) == "300ms");
+    CHECK(time("election:2-10ms", core::Edge::kBeginning) == "290ms");
+    CHECK(time("election:3", core::Edge::kEnd) == "870ms");  // Nobody wins it.
+    CHECK(time("term:3+5ms", core::Edge::kEnd) == "775ms");
+    CHECK(time("crash:1", core::Edge::kEnd) == "750ms");
+    CHECK(time("election:5", core::Edge::kEnd) == "there is no election 5: this run has 4");
+    CHECK(Has(time("bookmark:gone", core::Edge::kEnd), "gone"));
     const std::string svg = DrawnAs(script, {.times = {At("election:2"), At("election:1")}});
     CHECK(svg.find("S2 is the leader of term 2") < svg.find("S1 is the leader of term 1"));
     CHECK(Has(svg, "S1 is the leader of term 1"));
@@ -710,7 +710,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
     CHECK(Has(svg, "(a) three: A Raft cluster of 3 servers"));
     CHECK(Has(svg, " is also a leader, in term 1."));
     CHECK(Has(TriedAs(two, {.times = {At("election:1")}}), "several clusters"));
-    session::Workspace workspace = PlayedToEnd(kRun);
+    core::Workspace workspace = PlayedToEnd(kRun);
     views::UiState ui;
     ui.theme = render::ThemeKind::kDark;
     const auto dark =
@@ -733,7 +733,7 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
         CHECK(Has(end, ">leads<"));
         CHECK_FALSE(Has(end, ">asks<"));
     }
-    session::Workspace workspace = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
+    core::Workspace workspace = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
     views::UiState ui;
     const auto warnings =
         exports::DrawFigure(workspace.run(), ui, exports::FigureOptions()).value().warnings;
@@ -753,7 +753,7 @@ TEST_CASE("figure: the annotations of a page appear on no other page or later st
     };
     std::uint32_t page = 0;
     for (const std::string expected : {"asks", "", "leads", "follows"}) {
-        session::Workspace workspace(ScriptOf(script));
+        core::Workspace workspace(ScriptOf(script));
         workspace.run().GoToPage(++page);
         views::UiState ui;
         CHECK(notes_in(exports::SvgOf(

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
+#include "app/core/scripts/one_language.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/figures/slide_files.h"
 #include "app/export/figures/slides.h"
 #include "app/os/files.h"
-#include "app/session/scripts/one_language.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/sim/script/server_names.h"
 #include "render/picture/parts/annotations.h"
@@ -27,7 +27,7 @@ namespace {
 
 using Change = raft::course::Example::Change;
 
-exports::Deck DeckOf(std::string_view text, std::vector<session::NumberRange> steps = {}) {
+exports::Deck DeckOf(std::string_view text, std::vector<core::NumberRange> steps = {}) {
     auto deck = exports::DrawDeck({{ScriptOf(text), std::move(steps)}}, {});
     REQUIRE_MESSAGE(deck.ok(), (deck.ok() ? std::string() : deck.error().english()));
     return std::move(deck.value());
@@ -57,7 +57,7 @@ Lines SlidesOf(const exports::Deck& deck) {
 class Lecture {
   public:
     explicit Lecture(const std::string& id) {
-        std::string_view text = session::FindScenario(id).value();
+        std::string_view text = core::FindScenario(id).value();
         const Lines all_slides = SlidesOf(DeckOf(text));
         header_ = text.substr(0, text.find("\ncluster ") + 1);
         auto next_slide = all_slides.begin();
@@ -151,9 +151,9 @@ TEST_CASE("lecture editing: cluster resets every display setting, except those a
 
 TEST_CASE("lecture editing: commands and untitled steps use the names of their own cluster") {
     const std::string named = "cluster 3\nname S1 \"P\"\nsay \"a\"\ncluster 3\n";
-    CHECK_FALSE(session::LoadScriptText("a", named + "crash P\n").ok());
+    CHECK_FALSE(core::LoadScriptText("a", named + "crash P\n").ok());
     CHECK(raft::explain::WithOwnNames("S1", PlayedToEnd(named).run().cluster()) == "S1");
-    const session::Workspace shared = PlayedToEnd("name S1 \"P\"\ncluster 3\ncluster 3\ncrash P\n");
+    const core::Workspace shared = PlayedToEnd("name S1 \"P\"\ncluster 3\ncluster 3\ncrash P\n");
     CHECK(raft::explain::WithOwnNames("S1", shared.run().cluster()) == "P");
     const exports::Deck deck = DeckOf(named + "say \"b\"\n");
     CHECK(Has(exports::SvgOf(deck.slides.at(0).figure), ">P<"));
@@ -221,15 +221,15 @@ TEST_CASE("lecture editing: a copy in one language has the same slides in that l
         "# title: T\n# title-zh: 题\n# covers: A1\n# about: a\n# b\n# about-zh: 甲\n# 乙\n#\n# c\n"
         "cluster 3\nnote S1 \"n\"\nask \"a \\\" zh \\\"b\" zh \"问\"\n"
         "choice \"zh\" zh \"是\" right says \"s\" zh \"对\"\n";
-    CHECK(session::InOneLanguage(text, Language::kEnglish) ==
+    CHECK(core::InOneLanguage(text, Language::kEnglish) ==
           "# title: T\n# covers: A1\n# about: a\n# b\n#\n# c\n"
           "cluster 3\nnote S1 \"n\"\nask \"a \\\" zh \\\"b\"\nchoice \"zh\" right says \"s\"\n");
-    CHECK(session::InOneLanguage(text, kChinese) ==
+    CHECK(core::InOneLanguage(text, kChinese) ==
           "# title: 题\n# covers: A1\n# about: 甲\n# 乙\n#\n# c\n"
           "cluster 3\nnote S1 \"n\"\nask \"问\"\nchoice \"是\" right says \"对\"\n");
-    for (const session::Scenario& scenario : session::Scenarios()) {
+    for (const core::Scenario& scenario : core::Scenarios()) {
         CAPTURE(scenario.id);
-        const std::string copy = session::InOneLanguage(scenario.script_text, Language::kEnglish);
+        const std::string copy = core::InOneLanguage(scenario.script_text, Language::kEnglish);
         CHECK_FALSE(Has(copy, "\" zh \""));
         CHECK(ScriptOf(copy).script.lines.size() ==
               ScriptOf(scenario.script_text).script.lines.size());
@@ -237,9 +237,9 @@ TEST_CASE("lecture editing: a copy in one language has the same slides in that l
 }
 
 TEST_CASE("lecture editing: a lesson's number stands for its id") {
-    CHECK(session::LoadScript("1b").value().path_or_id == "lesson-01b-class-election");
-    CHECK_FALSE(session::LoadScript("99").ok());
-    CHECK_FALSE(session::LoadScript("").ok());
+    CHECK(core::LoadScript("1b").value().path_or_id == "lesson-01b-class-election");
+    CHECK_FALSE(core::LoadScript("99").ok());
+    CHECK_FALSE(core::LoadScript("").ok());
 }
 
 TEST_CASE("lecture: a label is not beside a row between those that it marks") {

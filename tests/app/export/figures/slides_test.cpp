@@ -15,10 +15,10 @@
 #include <tuple>
 #include <vector>
 
+#include "app/core/workspace/open_script.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/slide_files.h"
 #include "app/os/files.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/explain/summary/summary.h"
 #include "render/state/view_kinds.h"
@@ -37,8 +37,8 @@ exports::Deck DeckOf(const exports::DeckPart& part, Language language = Language
     return std::move(deck.value());
 }
 
-exports::DeckPart Builtin(const std::string& id, std::vector<session::NumberRange> steps = {}) {
-    return {session::LoadBuiltin(id).value(), std::move(steps)};
+exports::DeckPart Builtin(const std::string& id, std::vector<core::NumberRange> steps = {}) {
+    return {core::LoadBuiltin(id).value(), std::move(steps)};
 }
 
 bool Has(const std::string& text, std::string_view part) {
@@ -121,7 +121,7 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
                                        "omitted-rules",    "bug-continue-after-failed-write",
                                        "transfer"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
-    for (const session::Scenario& scenario : session::Scenarios()) {
+    for (const core::Scenario& scenario : core::Scenarios()) {
         if (!full && !sample.contains(scenario.id)) continue;
         for (const Language language : {Language::kEnglish, kChinese}) {
             CAPTURE(scenario.id);
@@ -169,7 +169,7 @@ TEST_CASE(
         "cluster 3\nbookmark \"a\"\nrun 1ms\nsay \"One.\"\nrun 9ms\nsay \"Two.\"\n"
         "goto \"a\"\ncrash S1\nrun 20ms\nsay \"Three.\"\n"
         "cluster 3\nsay \"Four.\"\nrun 1ms\nsay \"Five.\"\n");
-    const auto check = [&](std::vector<session::NumberRange> steps, const Lines& labels) {
+    const auto check = [&](std::vector<core::NumberRange> steps, const Lines& labels) {
         const exports::Deck deck = DeckOf({script, std::move(steps)});
         REQUIRE(deck.slides.size() == labels.size());
         for (std::size_t i = 0; i < labels.size(); ++i)
@@ -428,8 +428,8 @@ TEST_CASE("slides: bookmarks are the steps of a script without texts, with their
 }
 
 TEST_CASE("slides: a plain run has the steps of its summary, unless its author has marked it") {
-    const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
-    session::Run run(script);
+    const auto script = core::LoadScript("tests/paper/demos/minority-leader.raft").value();
+    core::Run run(script);
     run.document().FinishScript();
     const auto steps = raft::explain::Summarize(run.history(), 0, run.cluster().last_event()).steps;
     const exports::Deck deck = DeckOf({script});
@@ -510,7 +510,7 @@ TEST_CASE("slides: an image does not depend on those that were encoded before it
 TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks of a run") {
     const exports::TemporaryFolder folder;
     // Returns the dialog's preview of the saved slides, as SVG.
-    const auto save = [&](session::Workspace& workspace, const std::string& name) {
+    const auto save = [&](core::Workspace& workspace, const std::string& name) {
         const views::ExportRequest request{.options = {.output_path = folder.PathOf(name)},
                                            .is_slide_deck = true};
         const shell::Platform platform = exports::DesktopPlatform();
@@ -519,10 +519,10 @@ TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks 
         const auto preview = platform.preview_figure(workspace.run(), {}, request);
         return exports::SvgOf({std::const_pointer_cast<render::DisplayList>(preview.display_list)});
     };
-    session::Workspace scenario(session::LoadBuiltin("split-vote").value());
+    core::Workspace scenario(core::LoadBuiltin("split-vote").value());
     CHECK(save(scenario, "scenario.pdf") ==
           exports::SvgOf({exports::DrawDeckOverview(DeckOf(Builtin("split-vote"))).drawing}));
-    session::Workspace sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
+    core::Workspace sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
     for (const char* line : {"bookmark \"before\"", "crash S1", "run 1s", "bookmark \"after\""})
         REQUIRE(sandbox.Do(ScriptOf(line).script.lines.back().command).ok());
     const std::string preview = save(sandbox, "sandbox.pdf");

@@ -8,10 +8,10 @@
 #include <functional>
 #include <limits>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/offscreen.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "app/shell/frame.h"
 #include "app/shell/main_loop.h"
 #include "imgui.h"
@@ -167,7 +167,7 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
     constexpr exports::PixelSize kSize{801, 451};
     constexpr int kFrames = 30;
     exports::OffscreenRenderer screen(kSize);
-    session::Workspace workspace{session::LoadScript("leader-crash").value()};
+    core::Workspace workspace{core::LoadScript("leader-crash").value()};
     workspace.run().document().SetSpeed(raft::explain::FixedSpeed(0.1));
     workspace.run().document().PlayThrough();
     render::views::UiState ui;
@@ -203,7 +203,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     });
     ImGui::GetIO().DisplaySize = {960, 540};
     ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
-    session::Workspace workspace{session::LoadScript("first-election").value()};
+    core::Workspace workspace{core::LoadScript("first-election").value()};
     render::views::UiState ui;
     ui.Open(render::views::Page::kStart);
     for (int i = 0; i < kFrames; ++i) {

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/open_script.h"
 #include "app/export/video/video.h"
-#include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/open_script.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "tests/app/helpers.h"
 
@@ -34,10 +34,10 @@ struct Shot {
 };
 
 // Plays the video. Calls `check`, if there is one, with each image's caption and cluster.
-std::vector<Shot> Play(const session::LoadedScript& script, const VideoOptions& video,
+std::vector<Shot> Play(const core::LoadedScript& script, const VideoOptions& video,
                        const std::function<void(const std::string&, const Cluster&)>& check = {},
                        raft::Language language = raft::Language::kEnglish) {
-    session::Workspace workspace(script);
+    core::Workspace workspace(script);
     auto timeline = exports::VideoTimeline::Start(workspace, video);
     REQUIRE(timeline.ok());
     render::views::UiState ui;
@@ -71,8 +71,8 @@ std::vector<Shot> CaptionsOf(const std::vector<Shot>& shots) {
     return merged;
 }
 
-Micros TimeOf(const session::LoadedScript& script, const char* time, session::Edge edge) {
-    return session::TimeOf(script, session::ParseTimeSpec(time).value(), edge).value();
+Micros TimeOf(const core::LoadedScript& script, const char* time, core::Edge edge) {
+    return core::TimeOf(script, core::ParseTimeSpec(time).value(), edge).value();
 }
 
 // Checks a caption against the cluster's state. An unknown kind of sentence counts as false.
@@ -107,15 +107,15 @@ bool IsTrue(const std::string& caption, const Cluster& cluster) {
 }
 
 VideoOptions Failover() {
-    return {.range_start = session::ParseTimeSpec("crash:1"),
-            .range_end = session::ParseTimeSpec("election:2+50ms"),
+    return {.range_start = core::ParseTimeSpec("crash:1"),
+            .range_end = core::ParseTimeSpec("election:2+50ms"),
             .target_duration = 20 * kSecond};
 }
 
 }  // namespace
 
 TEST_CASE("video: each caption of the failover is true of its frame") {
-    const auto script = session::LoadScript("leader-crash").value();
+    const auto script = core::LoadScript("leader-crash").value();
     std::vector<std::string> captions;
     Play(script, Failover(), [&](const std::string& caption, const Cluster& cluster) {
         captions.push_back(caption);
@@ -131,9 +131,9 @@ TEST_CASE("video: each caption of the failover is true of its frame") {
 }
 
 TEST_CASE("video: the election takes longer than the wait for it, and --length is exact") {
-    const auto script = session::LoadScript("leader-crash").value();
-    const Micros begins = TimeOf(script, "election:2", session::Edge::kBeginning);
-    const Micros won = TimeOf(script, "election:2", session::Edge::kEnd);
+    const auto script = core::LoadScript("leader-crash").value();
+    const Micros begins = TimeOf(script, "election:2", core::Edge::kBeginning);
+    const Micros won = TimeOf(script, "election:2", core::Edge::kEnd);
     const std::vector<Shot> shots = Play(script, Failover());
     CHECK(FramesBetween(shots, 0) == 20 * 30);
     CHECK(2 * FramesBetween(shots, 0, begins - 1) < FramesBetween(shots, begins, won));
@@ -142,18 +142,18 @@ TEST_CASE("video: the election takes longer than the wait for it, and --length i
 }
 
 TEST_CASE("video: a long idle stretch is fast-forwarded, and the event after it is not") {
-    const auto script = session::LoadScriptText(
-                            "idle", "cluster 3\nrun until leader\nrun 60s\ncrash S1\nrun 90ms\n")
-                            .value();
+    const auto script =
+        core::LoadScriptText("idle", "cluster 3\nrun until leader\nrun 60s\ncrash S1\nrun 90ms\n")
+            .value();
     const std::vector<Shot> shots = Play(script, {.fps = 10});
-    const Micros crash = TimeOf(script, "crash:1", session::Edge::kEnd);
+    const Micros crash = TimeOf(script, "crash:1", core::Edge::kEnd);
     CHECK(FramesBetween(shots, kSecond, crash - 1) < 12 * 10);
     CHECK(FramesBetween(shots, crash) >= (2 + 2) * 10);  // Including the hold at the end.
     CHECK(shots.back().at == crash + 90 * kMillisecond);
 }
 
 TEST_CASE("video: a caption that would last less than 0.8 s is left out, except for the last") {
-    const session::LoadedScript script = ScriptOf(
+    const core::LoadedScript script = ScriptOf(
         "seed 404\ncluster 5\ntimeout S4\nrun until leader S4\nput k 1\nrun 80ms\n"
         "partition {S4 S5} {S1 S2 S3}\nput k 2 to S4\nrun 60ms\ntimeout S2\nrun until leader S2\n"
         "put k 3 to S2 as C2\nrun 100ms\nheal\nrun 150ms\n");
@@ -178,7 +178,7 @@ TEST_CASE("video: a recording of Play has the frames of the window, and passes a
         "run 60ms\n";
     const VideoOptions video{.speed = raft::explain::Speed{}, .fps = 50};
     const std::vector<Shot> shots = Play(ScriptOf(text), video);
-    session::Workspace window(ScriptOf(text));
+    core::Workspace window(ScriptOf(text));
     window.Apply(render::views::Play{});
     window.Advance(1);
     for (const Shot& shot : shots) {
@@ -201,7 +201,7 @@ TEST_CASE("video: a recording of Play has the frames of the window, and passes a
 }
 
 TEST_CASE("video: the frame rate does not change the playing time") {
-    const auto script = session::LoadScript("leader-crash").value();
+    const auto script = core::LoadScript("leader-crash").value();
     VideoOptions video = Failover();
     video.target_duration.reset();
     video.fps = 10;
@@ -214,7 +214,7 @@ TEST_CASE("video: the frame rate does not change the playing time") {
 }
 
 TEST_CASE("video: narration shows every text of a scenario, each at one instant only") {
-    const auto script = session::LoadScript("leader-crash").value();
+    const auto script = core::LoadScript("leader-crash").value();
     const std::vector<Shot> shots = Play(script, {.narrated = true, .fps = 10});
     for (const auto& line : script.script.lines) {
         const auto* const say = line.command.As<raft::sim::Say>();
@@ -231,12 +231,11 @@ TEST_CASE("video: narration shows every text of a scenario, each at one instant 
 }
 
 TEST_CASE("video: the captions are the texts, for three words or five characters a second") {
-    const auto script =
-        session::LoadScriptText("texts",
-                                "cluster 3\nsay \"Hi.\"\nrun until leader\n"
-                                "say \"one two three four five six seven eight nine\" "
-                                "zh \"一二三四五六七八九十一二三四五六七八九十\"\n")
-            .value();
+    const auto script = core::LoadScriptText("texts",
+                                             "cluster 3\nsay \"Hi.\"\nrun until leader\n"
+                                             "say \"one two three four five six seven eight nine\" "
+                                             "zh \"一二三四五六七八九十一二三四五六七八九十\"\n")
+                            .value();
     const VideoOptions video{.narrated = true, .fps = 10};
     const std::vector<Shot> english = CaptionsOf(Play(script, video));
     REQUIRE(english.size() == 2);
@@ -246,8 +245,8 @@ TEST_CASE("video: the captions are the texts, for three words or five characters
 }
 
 TEST_CASE("video: a plain run stops only at its actions and its summary's steps, within a minute") {
-    const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
-    session::Run run(script);
+    const auto script = core::LoadScript("tests/paper/demos/minority-leader.raft").value();
+    core::Run run(script);
     run.document().FinishScript();
     const auto steps = SummaryAfterActions(run.history()).steps;
     const std::vector<Shot> shots =
@@ -292,11 +291,11 @@ TEST_CASE("video: each cluster and each branch has its actions told, but none af
 }
 
 TEST_CASE("video: every lesson and scenario plays to its end, narrated and at automatic speed") {
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+    for (const raft::course::Scenario& scenario : core::Scenarios()) {
         CAPTURE(scenario.id);
-        const auto script = session::LoadScript(scenario.id).value();
+        const auto script = core::LoadScript(scenario.id).value();
         CHECK_FALSE(Play(script, {.narrated = true, .fps = 1}).empty());
-        session::Workspace finished(script);
+        core::Workspace finished(script);
         finished.run().document().FinishScript();
         if (!scenario.lesson_number.empty() || finished.run().cluster().now() == 0) continue;
         CHECK(Play(script, {.target_duration = 5 * kSecond, .fps = 2}).back().at ==
@@ -330,7 +329,7 @@ TEST_CASE("video: WebVTT cues are timed by frames, escaped, and never blank") {
 TEST_CASE("video: a new cluster and a jump back in time are marked, with or without pages") {
     for (const bool narrated : {true, false}) {
         CAPTURE(narrated);
-        session::Workspace workspace(
+        core::Workspace workspace(
             ScriptOf("cluster 3\nrun 10ms\nbookmark \"a\"\nrun 90ms\nsay \"One.\"\n"
                      "goto \"a\"\ncrash S1\nsay \"Two.\"\nrun 100ms\nsay \"Three.\"\n"
                      "cluster 3\nsay \"Four.\"\nrun 100ms\nsay \"Five.\"\n"));

@@ -1,5 +1,5 @@
 // Tests the speeds of playback, and the line of milestones. For the pace, see
-// tests/app/session/runs/pacing_test.cpp.
+// tests/app/core/runs/pacing_test.cpp.
 #include "raft/explain/captions/playback.h"
 
 #include <doctest/doctest.h>

@@ -1,0 +1,397 @@
+// Converts the persistent part of `UiState` to and from JSON, validating each value.
+// Unknown keys are ignored.
+#include "app/core/storage/settings.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "app/core/scripts/json.h"
+#include "app/core/storage/export_paths.h"
+#include "app/os/files.h"
+#include "app/os/system.h"
+#include "app/os/terminal.h"
+#include "render/state/view_kinds.h"
+
+namespace app::core {
+
+namespace {
+
+using views::Arrangement;
+using views::UiState;
+
+template <class Value>
+struct Named {
+    const char* name;
+    Value value;
+};
+
+constexpr std::array<Named<Arrangement>, 2> kArrangements{
+    {{"ring", Arrangement::kRing}, {"by-hand", Arrangement::kCustom}}};
+
+template <class Table, class Value>
+const char* NameIn(const Table& table, Value value) {
+    for (const auto& row : table) {
+        if (row.value == value) return row.name;
+    }
+    return table.front().name;
+}
+
+// This and the following are parsers for one kind of value. They return nullopt if it is invalid.
+template <class Table>
+auto NamedIn(const Table& table) {
+    return [&table](const Json& value) {
+        using Value = decltype(table.front().value);
+        for (const auto& row : table) {
+            if (value == row.name) return std::optional<Value>(row.value);
+        }
+        return std::optional<Value>();
+    };
+}
+
+// A string that `parse` accepts.
+template <class Parse>
+auto ParsedBy(Parse parse) {
+    return [parse](const Json& value) {
+        return value.is_string() ? parse(value.get_ref<const std::string&>()) : std::nullopt;
+    };
+}
+
+std::optional<bool> Flag(const Json& value) {
+    return value.is_boolean() ? std::optional(value.get<bool>()) : std::nullopt;
+}
+
+auto NumberWithin(float minimum, float maximum) {
+    return [minimum, maximum](const Json& value) -> std::optional<float> {
+        const double number = value.is_number() ? value.get<double>() : std::nan("");
+        if (!(number >= minimum && number <= maximum)) return std::nullopt;
+        return static_cast<float>(number);
+    };
+}
+
+std::optional<std::vector<std::string>> WordList(const Json& value) {
+    constexpr std::size_t kWordsMax = 1000;
+    const auto is_word = [](const Json& word) { return word.is_string(); };
+    if (!value.is_array() || value.size() > kWordsMax) return std::nullopt;
+    if (!std::all_of(value.begin(), value.end(), is_word)) return std::nullopt;
+    return value.get<std::vector<std::string>>();
+}
+
+std::optional<std::vector<render::Vec2>> Places(const Json& value) {
+    constexpr std::size_t kPositionsMax = 64;
+    if (!value.is_array() || value.size() > kPositionsMax) return std::nullopt;
+    std::vector<render::Vec2> positions;
+    for (const Json& position : value) {
+        const bool is_pair = position.is_array() && position.size() == 2 &&
+                             position[0].is_number() && position[1].is_number();
+        if (!is_pair) return std::nullopt;
+        const render::Vec2 point{position[0].get<float>(), position[1].get<float>()};
+        if (!(point.x >= 0 && point.x <= 1 && point.y >= 0 && point.y <= 1)) return std::nullopt;
+        positions.push_back(point);
+    }
+    return positions;
+}
+
+// Visits the Boolean settings by key, for both loading and saving.
+template <class Ui, class Visit>
+void ForFlags(Ui& ui, Visit visit) {
+    visit("class-names", ui.uses_classroom_names);
+    visit("reduced-motion", ui.reduced_motion);
+    visit("single-key-shortcuts", ui.uses_single_key_shortcuts);
+    visit("suggestions", ui.shows_suggestions);
+    visit("start-page", ui.show_start_page_at_launch);
+    visit("figure-serif", ui.figure_uses_serif);
+    visit("window-maximized", ui.is_window_maximized);
+}
+
+// Visits the lengths, in logical pixels; 0 means automatic.
+template <class Ui, class Visit>
+void ForLengths(Ui& ui, Visit visit) {
+    visit("side-width", ui.side_panel_width);
+    visit("logs-height", ui.logs_height);
+    visit("window-width", ui.window_size.x);
+    visit("window-height", ui.window_size.y);
+}
+
+// ---- The progress ----
+
+using raft::course::StudentProgress;
+
+Json JsonOfProgress(const StudentProgress& progress) {
+    Json attempts = Json::array();
+    for (const auto& [time, subject, text_hash, answer, taught_in_lesson] : progress.attempts) {
+        attempts.push_back(Json::array({time, subject, text_hash, answer.script_line_index,
+                                        answer.subject_message_id, answer.prompt.english(),
+                                        answer.choice_index ? Json(*answer.choice_index) : Json(),
+                                        answer.is_correct, answer.commands, taught_in_lesson}));
+    }
+    Json places = Json::array();
+    for (const auto& [text_hash, place] : progress.places)
+        places.push_back(Json::array({text_hash, place.time, place.lesson_id, place.page}));
+    const auto& [exam_time, seed, selections, score, lesson_numbers] = progress.exam;
+    Json selection_rows = Json::array();
+    for (const auto& [question_hash, selection] : selections)
+        selection_rows.push_back(
+            Json::array({question_hash, selection.time, selection.choice_mask}));
+    return Json::array({progress.clock, attempts, progress.completed_ids, places,
+                        Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json(),
+                                     lesson_numbers})});
+}
+
+// Reads the elements of an array that `JsonOfProgress` has written. One that is missing or has
+// another type is 0 or empty.
+struct ProgressRow {
+    const Json& row;
+
+    [[nodiscard]] const Json& At(std::size_t i) const {
+        static const Json missing;
+        return row.is_array() && i < row.size() ? row[i] : missing;
+    }
+    [[nodiscard]] std::uint64_t Number(std::size_t i) const {
+        return At(i).is_number_unsigned() ? At(i).get<std::uint64_t>() : 0;
+    }
+    [[nodiscard]] std::optional<std::size_t> Count(std::size_t i) const {
+        return At(i).is_number_unsigned() ? std::optional(At(i).get<std::size_t>()) : std::nullopt;
+    }
+    [[nodiscard]] std::string Text(std::size_t i) const {
+        return At(i).is_string() ? At(i).get<std::string>() : "";
+    }
+    [[nodiscard]] std::vector<std::string> Words(std::size_t i) const {
+        return WordList(At(i)).value_or(std::vector<std::string>());
+    }
+};
+
+StudentProgress ProgressFrom(const Json& json) {
+    const ProgressRow all{json};
+    const ProgressRow exam{all.At(4)};
+    StudentProgress progress{.exam = {.time = exam.Number(0),
+                                      .seed = exam.Number(1),
+                                      .score = exam.Count(3),
+                                      .lesson_numbers = exam.Words(4)},
+                             .clock = all.Number(0)};
+    for (const Json& attempt : all.At(1)) {
+        const ProgressRow row{attempt};
+        progress.attempts.push_back(
+            {row.Number(0),
+             row.Text(1),
+             row.Number(2),
+             {row.Count(3).value_or(0), row.Number(4), raft::LocalizedText(row.Text(5)),
+              row.Count(6), row.At(7) == true, row.Words(8)},
+             row.Text(9)});
+    }
+    for (std::string& id : all.Words(2)) progress.completed_ids.insert(std::move(id));
+    for (const Json& place : all.At(3)) {
+        const ProgressRow row{place};
+        progress.MergePlace(row.Number(0), {row.Number(1), row.Text(2), row.Count(3).value_or(0)});
+    }
+    for (const Json& selection : exam.At(2)) {
+        const ProgressRow row{selection};
+        progress.exam.selections[row.Number(0)] = {row.Number(1), row.Number(2)};
+    }
+    return progress;
+}
+
+// ---- The file ----
+
+// Returns all settings but the progress.
+Json PreferencesOf(const UiState& ui) {
+    Json settings = Json::object();
+    settings["format"] = 1;  // Lets a later release recognize and convert this layout.
+    settings["theme"] = render::NameOf(ui.theme);
+    settings["language"] = raft::CodeOf(ui.language);
+    settings["size"] = ui.user_ui_scale;
+    settings["main-view"] = views::RowOf(ui.stage_view).id;
+    settings["tab"] = views::RowOf(ui.dock_view).id;
+    settings["arrangement"] = NameIn(kArrangements, ui.server_arrangement);
+    Json places = Json::array();
+    for (const render::Vec2 at : ui.custom_server_positions) places.push_back({at.x, at.y});
+    settings["places"] = std::move(places);
+    ForFlags(ui, [&](const char* key, bool value) { settings[key] = value; });
+    // Do not persist pupil names that a scenario has switched on temporarily.
+    settings["class-names"] = ui.uses_classroom_names && !ui.classroom_names_from_scenario;
+    ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
+    settings["last-shown"] = ui.last_shown;
+    settings["state-editor"] = ui.state_editor_cells;
+    settings["links"] = ui.link_base_url;
+    settings["figure-width"] = ui.figure_width_mm;
+    settings["figure-format"] = ui.figure_extension;
+    settings["clip-format"] = ui.clip_extension;
+    settings["slide-monitor"] = ui.slide_monitor_name;
+    return settings;
+}
+
+std::string TextOfSettings(Json preferences, const StudentProgress& progress) {
+    preferences["progress"] = JsonOfProgress(progress);
+    return preferences.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+// Returns the preferences `saved` with the changes that lead from `base` to `own`.
+Json WithChanges(Json saved, const Json& base, const Json& own) {
+    for (const auto& [key, value] : own.items()) {
+        if (!base.contains(key) || base[key] != value) saved[key] = value;
+    }
+    return saved;
+}
+
+// Returns the text of the file, if it can be read and is a JSON object.
+std::optional<std::string> ReadSettings(const std::string& path) {
+    const auto text = ReadWholeFile(path);
+    if (!text.ok() || !Json::parse(text.value(), nullptr, false).is_object()) return std::nullopt;
+    return text.value();
+}
+
+// Gives the file at `path` an unused name. Logs and returns a message, if there is such a file.
+// Fails if the file is still in place.
+Result<raft::LocalizedText> SetAsideDamagedSettings(const std::string& path) {
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error)) return raft::LocalizedText();
+    const std::string kept_path =
+        UnusedPath("damaged settings", std::filesystem::path(path).parent_path().string(), ".json");
+    std::filesystem::rename(path, kept_path, error);
+    if (error) {
+        return Error{raft::FormatText(_("{path} cannot be read or renamed. Move it away, so that "
+                                        "your settings and course progress can be saved."),
+                                      {{"path", raft::LocalizedText(path)}})};
+    }
+    raft::LocalizedText message = raft::FormatText(
+        _("The file with your settings and course progress cannot be read. It is kept as {path}."),
+        {{"path", raft::LocalizedText(kept_path)}});
+    LogWarning(message.english());
+    return message;
+}
+
+}  // namespace
+
+std::string SettingsPath() {
+    return UserFilePath(UserFolder::kSettings, "settings.json");
+}
+
+std::string SettingsText(const UiState& ui) {
+    return TextOfSettings(PreferencesOf(ui), ui.progress);
+}
+
+std::string MergeProgress(StudentProgress& progress, const std::string& text) {
+    progress.Merge(ProgressFrom(Json::parse(text, nullptr, false)));
+    return ToJsonLine(JsonOfProgress(progress));
+}
+
+std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
+    const Json settings = Json::parse(text, nullptr, false);
+    if (!settings.is_object()) return {"the settings are not a JSON object; using the defaults"};
+    constexpr float kLengthMax = 10'000;
+    std::vector<std::string> warnings;
+    const auto load_setting = [&](const char* key, const auto& parse, auto& destination) {
+        const auto found = settings.find(key);
+        if (found == settings.end()) return;
+        if (auto value = parse(*found)) {
+            destination = *std::move(value);
+        } else {
+            warnings.push_back(std::string("the setting \"") + key +
+                               "\" is invalid and was ignored");
+        }
+    };
+    load_setting("theme", ParsedBy(render::ThemeNamed), ui.theme);
+    load_setting("language", ParsedBy(&raft::LanguageOf), ui.language);
+    load_setting("size", NumberWithin(0.5F, 3), ui.user_ui_scale);
+    load_setting("main-view", ParsedBy(&views::FindViewById), ui.stage_view);
+    load_setting("tab", ParsedBy(&views::FindViewById), ui.dock_view);
+    load_setting("arrangement", NamedIn(kArrangements), ui.server_arrangement);
+    load_setting("places", Places, ui.custom_server_positions);
+    ForFlags(ui, [&](const char* key, bool& value) { load_setting(key, Flag, value); });
+    ForLengths(ui, [&](const char* key, float& value) {
+        load_setting(key, NumberWithin(0, kLengthMax), value);
+    });
+    load_setting("state-editor", WordList, ui.state_editor_cells);
+    const auto text_of =
+        ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
+    load_setting("last-shown", text_of, ui.last_shown);
+    load_setting("links", text_of, ui.link_base_url);
+    load_setting("figure-width", NumberWithin(40, 1000), ui.figure_width_mm);
+    load_setting("figure-format", text_of, ui.figure_extension);
+    load_setting("clip-format", text_of, ui.clip_extension);
+    load_setting("slide-monitor", text_of, ui.slide_monitor_name);
+    if (settings.contains("progress")) ui.progress.Merge(ProgressFrom(settings["progress"]));
+    return warnings;
+}
+
+SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
+
+void SettingsFile::MarkSaved(const UiState& ui) {
+    saved_preferences_ = ToJsonLine(PreferencesOf(ui));
+    saved_progress_clock_ = ui.progress.clock;
+}
+
+bool SettingsFile::Load(UiState& ui) {
+    const std::optional<std::string> text = ReadSettings(path_);
+    if (text) {
+        for (const std::string& warning : ApplySettings(*text, ui)) LogWarning(warning);
+    } else {
+        const auto notice = SetAsideDamagedSettings(path_);
+        notice_ = notice.ok() ? notice.value() : notice.error();
+    }
+    MarkSaved(ui);
+    return text.has_value();
+}
+
+bool SettingsFile::FollowOtherWindows(UiState& ui) {
+    std::error_code error;
+    const auto write_time = std::filesystem::last_write_time(path_, error);
+    if (error || std::exchange(followed_write_time_, write_time) == write_time) return false;
+    UiState saved{.progress = ui.progress};
+    (void)ApplySettings(ReadSettings(path_).value_or(""), saved);
+    if (JsonOfProgress(saved.progress) == JsonOfProgress(ui.progress)) return false;
+    ui.progress = std::move(saved.progress);
+    return true;
+}
+
+bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
+    return !path_.empty() &&
+           (!background_save_.last_save_succeeded() || ui.progress.clock != saved_progress_clock_ ||
+            ToJsonLine(PreferencesOf(ui)) != saved_preferences_);
+}
+
+void SettingsFile::SaveIfDue(const UiState& ui, raft::sim::Micros elapsed) {
+    if (background_save_.Due(elapsed) && has_unsaved_changes(ui)) Begin(ui);
+}
+
+void SettingsFile::Flush(const UiState& ui) {
+    background_save_.Finish();
+    if (has_unsaved_changes(ui)) Begin(ui);
+    background_save_.Finish();
+}
+
+raft::LocalizedText SettingsFile::TakeNotice() {
+    return background_save_.last_save_succeeded() ? std::exchange(notice_, {})
+                                                  : raft::LocalizedText();
+}
+
+void SettingsFile::Begin(const UiState& ui) {
+    if (background_save_.last_save_succeeded()) base_preferences_ = saved_preferences_;
+    MarkSaved(ui);
+    background_save_.Begin([this, base = base_preferences_, own = saved_preferences_,
+                            progress = ui.progress]() -> Result<Done> {
+        std::error_code error;
+        const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
+        std::filesystem::create_directories(folder, error);
+        // Another window may have saved its settings and its progress meanwhile.
+        const UniqueFd lock = LockFolder(folder.string());
+        const std::optional<std::string> text = ReadSettings(path_);
+        if (!text) {
+            const auto notice = SetAsideDamagedSettings(path_);
+            if (!notice.ok()) return Error{notice.error()};
+            notice_ = notice.value();
+        }
+        UiState saved{.progress = progress};
+        (void)ApplySettings(text.value_or(own), saved);
+        Json merged = WithChanges(PreferencesOf(saved), Json::parse(base, nullptr, false),
+                                  Json::parse(own, nullptr, false));
+        return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
+    });
+}
+
+}  // namespace app::core

@@ -1,0 +1,35 @@
+// Places: where Escape returns to, where a link leads, and the address of what is on screen.
+#pragma once
+
+#include <string>
+
+#include "app/core/workspace/workspace.h"
+#include "render/state/ui_state.h"
+
+namespace app::core {
+
+// Call before a frame. If a run has been opened on top of the last one that `ui` has shown, adds
+// that to `UiState::origins`. If the user has returned to an origin, restores it and returns true.
+bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui);
+
+struct LinkContext {
+    // The link leads to a place in the user's own work: a lesson keeps their answers, and an open
+    // run stays open. An assignment (a teacher's own lesson) is not opened beyond its
+    // first unanswered question, whose answer the next page would reveal.
+    bool is_for_student = false;
+    bool is_revisit = false;  // The link is a result of `AddressOf`, as after Back or a reload.
+    bool is_on_top = false;   // As in `views::OpenScenario`.
+    std::string downloaded_path{};  // Where the script of a `src` link is, if anywhere.
+};
+
+// Shows the target of the link `text`; "#" is the start page. On failure, puts the error in
+// `UiState::toast_text`.
+void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
+              const LinkContext& context = {});
+
+// Returns the link, from its "#", to the page and script on screen. It has none of the user's
+// answers or actions. Returns "" while a script is being opened, and in a bare view. A tool
+// without an address has that of the page below it.
+[[nodiscard]] std::string AddressOf(const Workspace& workspace, const views::UiState& ui);
+
+}  // namespace app::core

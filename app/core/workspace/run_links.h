@@ -1,0 +1,32 @@
+// From a link to a run, and from a run to a link.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/workspace.h"
+
+namespace app::core {
+
+// Opens `script`, paused at the link's target; see `Workspace::Open`. A lesson has the answers in
+// `progress`, and resumes at its page if the link names none.
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
+                        Placement placement = Placement::kAlone,
+                        const raft::course::StudentProgress& progress = {});
+// The same in a new workspace, at once. Returns an error if the target is unreachable.
+[[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
+// Returns a link, without display settings, that reproduces the current cluster state exactly.
+// Returns an error if there is none.
+[[nodiscard]] Result<Link> LinkToCurrentState(Run& run);
+
+// For the CLI: returns the link's script or, if the link names a point in the run, a script that
+// replays the run up to that point.
+[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
+// Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
+[[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
+                                                     const std::string& base);
+// Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
+void ApplyLinkAppearance(const Link& link, views::UiState& ui);
+
+}  // namespace app::core

@@ -1,0 +1,238 @@
+// How a `Workspace` opens, resumes, reloads and restarts a script.
+
+#include <algorithm>
+#include <cstdint>
+#include <variant>
+
+#include "app/core/scripts/input_files.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/open_script.h"
+#include "app/core/workspace/workspace.h"
+#include "app/os/files.h"
+#include "raft/base/text.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+
+namespace app::core {
+
+static raft::LocalizedText ErrorIn(const std::string& path,
+                                   const raft::sim::ScriptProblem& problem) {
+    return raft::FormatText(_("{source}: {sentence}"),
+                            {{"source", ShownPath(path)}, {"sentence", problem.message}});
+}
+
+// Whether `script` is a sandbox that is not from a saved run.
+static bool IsNewSandbox(const LoadedScript& script) {
+    return script.kind == RunKind::kSandbox && script.source_text.empty();
+}
+
+// ---- Loading ----
+
+Result<Done> Workspace::Open(Opening opening) {
+    opening_ = std::move(opening);
+    return StepOpening(&JobQueue::RunInitialSlices);
+}
+
+Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) {
+    JobQueue& jobs = opening_->top().jobs();
+    step(jobs);
+    if (!jobs.done()) return Done{};
+    if (opening_->load_side_run && !jobs.failure()) {
+        opening_->side_run = opening_->next.run->MakeSideRun();
+        std::exchange(opening_->load_side_run, {})(opening_->top());
+        return StepOpening(step);
+    }
+    Opening loaded = *std::exchange(opening_, std::nullopt);
+    if (jobs.failure()) return Error{*jobs.failure()};
+    OpenRun& next = loaded.next;
+    next.start = next.run->document().start();
+    if (next.autosave.id != 0) {
+        if (const auto& problem = next.run->document().script_problem()) {
+            // The valid part becomes a new run, so it never takes the place of the whole.
+            Open(TruncateBeforeLine(next.run->script(), problem->line_number,
+                                    ErrorIn(autosaves_.PathOf(next.autosave.id), *problem)));
+            return Done{};
+        }
+        next.autosaved_revision = next.run->revision();
+    }
+    next.run->lesson().SetNarrates(run().lesson().narrates());
+    Show(std::move(next), loaded.placement);
+    Push(std::move(loaded.side_run));
+    return Done{};
+}
+
+OpenRun Workspace::NewRun(LoadedScript script) const {
+    OpenRun next{std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates())};
+    if (IsSavedRun(script.source_text))
+        next.file = {script.file_path, raft::Fnv1a(script.source_text)};
+    // A new sandbox waits, so that nobody misses the first election.
+    if (!script.is_resumed && !IsNewSandbox(script)) next.run->document().Play();
+    next.run->Begin(std::move(script));
+    return next;
+}
+
+void Workspace::Load(OpenRun next, Placement placement) {
+    // Only the jobs of a link can fail.
+    (void)Open(Opening{std::move(next), placement});
+}
+
+// ---- Opening ----
+
+void Workspace::Open(OpenedScript opened, Placement placement,
+                     const raft::course::StudentProgress& progress, std::size_t page) {
+    if (const auto* error = std::get_if<Error>(&opened))
+        return run().document().ReportFileError(error->message);
+    if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
+        run().document().Pause();
+        load_failure_ = std::move(*damaged);
+        return;
+    }
+    OpenRun next = NewRun(std::get<LoadedScript>(std::move(opened)));
+    const LoadedScript& script = next.run->script();
+    if (!RecordsAnswers(script.kind)) {
+        if (page > 0) next.run->jobs().ResumeAt(page);
+    } else if (const std::size_t left_at = progress.PageOf(TextHashOf(script)); left_at > 1) {
+        next.run->lesson().lesson_runner().SetAnswers(progress.AnswersTo(TextHashOf(script)));
+        next.run->jobs().ResumeAt(left_at);
+    }
+    Load(std::move(next), placement);
+}
+
+void Workspace::Open(const views::OpenScenario& request,
+                     const raft::course::StudentProgress& progress) {
+    // A series of exercises keeps the way back to where it began, such as an exam.
+    const bool is_next_exercise =
+        run().script().kind == RunKind::kExercise && request.path.starts_with(kPracticePrefix);
+    const Placement placement = request.is_on_top  ? Placement::kOnTop
+                                : is_next_exercise ? Placement::kInPlace
+                                                   : Placement::kAlone;
+    Open(request.script_text.empty() ? OpenChosenScript(request.path)
+                                     : OpenScriptText(request.path, request.script_text),
+         placement, progress);
+}
+
+void Workspace::OpenDropped(const std::vector<std::string>& paths,
+                            const raft::course::StudentProgress& progress) {
+    if (paths.size() == 1 || paths[0].ends_with(".raft"))
+        return Open(views::OpenScenario{paths[0]}, progress);
+    const auto script = ReadAsScript(paths);
+    if (!script.ok()) return run().document().ReportFileError(script.error());
+    Open(OpenScriptText("trace.raft", script.value()));
+}
+
+void Workspace::Resume(AutosaveId id) {
+    const auto is_wanted = [id](const OpenRun& open) {
+        return open.autosave.id == id && HasAutosave(open);
+    };
+    if (const auto open = std::ranges::find_if(stack_, is_wanted); open != stack_.end())
+        return ReturnTo(static_cast<std::size_t>(open - stack_.begin()));
+    if (closed_sandbox_ && is_wanted(*closed_sandbox_)) return OpenSandbox();
+    const auto autosave = autosaves_.Read(id);
+    if (!autosave.ok()) return run().document().ReportFileError(autosave.error());
+    OpenedScript opened = OpenAutosave(autosave.value(), autosaves_.PathOf(id));
+    auto* const script = std::get_if<LoadedScript>(&opened);
+    if (script == nullptr) return Open(std::move(opened));
+    OpenRun next = NewRun(std::move(*script));
+    next.autosave = autosave.value().record;
+    next.file = next.autosave.file;
+    ForgetEditedFile(next);
+    Load(std::move(next), Placement::kAlone);
+}
+
+// ---- Reloading ----
+
+// Whether the script of `open` is from a file that Save has not written. Only a saved run opens as
+// a sandbox, which spares each frame the checksum of a text that may have megabytes.
+static bool HasWrittenScript(const OpenRun& open) {
+    const LoadedScript& script = open.run->script();
+    return !script.file_path.empty() && script.kind != RunKind::kSandbox;
+}
+
+const std::string& Workspace::watched_path() const {
+    if (load_failure_) return load_failure_->valid_prefix.file_path;
+    const OpenRun& open = open_script();
+    return HasWrittenScript(open) ? open.run->script().file_path : open.file.path;
+}
+
+// Returns the page at which `next`, a new version of the script of `old`, is to open; 0 for none.
+static std::size_t SamePageIn(const Run& next, const Run& old) {
+    const raft::course::LessonRunner& lesson_runner = old.lesson().lesson_runner();
+    if (!lesson_runner.active() || lesson_runner.ended())
+        return raft::course::LessonRunner(old.script().script).active() ? kLinkLastPage : 0;
+    // Beyond its last page, a lecture would no longer be presented.
+    return std::min(old.narration().page, next.narration().page_count);
+}
+
+void Workspace::ReloadFile() {
+    const std::string path = watched_path();
+    if (load_failure_) return Open(OpenScript(path));
+    raft::LocalizedText& mistake = stack_[script_index()].file_mistake;
+    auto loaded = LoadScript(path);
+    mistake = loaded.ok() ? raft::LocalizedText() : loaded.error();
+    if (!loaded.ok()) return;
+    LoadedScript& script = loaded.value();
+    const bool is_unchanged = HasWrittenScript(open_script())
+                                  ? script.source_text == script_run().script().source_text
+                                  : IsSavedRun(script.source_text);  // Saving causes no reload.
+    if (is_unchanged) return;
+    auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
+    if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
+    if (problem) {
+        mistake = ErrorIn(path, *problem);
+        return;
+    }
+
+    OpenRun next = NewRun(std::move(script));
+    next.panels = panels();
+    next.is_reloaded = true;
+    if (const std::size_t page = SamePageIn(*next.run, script_run()); page > 1)
+        next.run->jobs().ResumeAt(page);
+    Load(std::move(next), Placement::kInPlace);
+}
+
+// ---- Starting again ----
+
+// Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.
+static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
+                                const raft::sim::MakeCluster& start) {
+    namespace sim = raft::sim;
+    std::vector<sim::Command> commands =
+        sim::CommandsToReach(sim::ChosenOptions(cluster.simulation()), start.initial_membership);
+    commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
+    return SandboxScript(commands);
+}
+
+void Workspace::OpenSandbox() {
+    if (SandboxIndex() < stack_.size()) return ReturnTo(SandboxIndex());
+    // A lecturer comes back to the slide.
+    const Placement placement =
+        script_run().script().kind == RunKind::kLecture ? Placement::kOnTop : Placement::kAlone;
+    if (closed_sandbox_) {
+        ForgetEditedFile(*closed_sandbox_);
+        return Show(*std::exchange(closed_sandbox_, std::nullopt), placement);
+    }
+    // With this seed, the first election has one candidate, as in the tutorial.
+    Load(NewRun(SandboxScript({raft::sim::SetSeed{10}, raft::sim::MakeCluster{}})), placement);
+}
+
+void Workspace::Resize(std::uint32_t voter_count) {
+    const raft::sim::MakeCluster start{{.voter_count = voter_count}};
+    if (auto error = run().lesson().RejectionReason(start); !error.empty())
+        return run().document().ReportError(std::move(error));
+    OpenRun next = NewRun(SandboxLike(run().cluster(), start));
+    if (run().document().playback().playing()) next.run->document().Play();
+    Load(std::move(next), Placement::kInPlace);
+}
+
+void Workspace::Restart() {
+    const Run& old = script_run();
+    LoadedScript script = old.script();
+    if (IsNewSandbox(script))
+        script = SandboxLike(old.cluster(), {old.cluster().initial_membership()});
+    OpenRun next = NewRun(std::move(script));
+    old.document().playback().playing() ? next.run->document().Play()
+                                        : next.run->document().Pause();
+    Load(std::move(next), Placement::kInPlace);
+}
+
+}  // namespace app::core

@@ -1,0 +1,273 @@
+// Tests saved UI settings: every value round-trips, and invalid values are ignored.
+#include "app/core/storage/settings.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <map>
+#include <random>
+#include <set>
+#include <span>
+
+#include "raft/base/random.h"
+#include "raft/base/text.h"
+#include "render/state/view_kinds.h"
+#include "tests/app/workspace_fixtures.h"
+#include "tests/translation_checks.h"
+
+namespace app::settings_test {
+
+namespace {
+
+using views::UiState;
+
+UiState Unusual() {
+    UiState ui;
+    ui.theme = render::ThemeKind::kProjector;
+    ui.language = kChinese;
+    ui.user_ui_scale = 1.5F;
+    ui.stage_view = views::ViewById("internals");
+    ui.dock_view = views::ViewById("ring");
+    ui.server_arrangement = views::Arrangement::kCustom;
+    ui.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};
+    ui.uses_classroom_names = ui.reduced_motion = true;
+    ui.show_start_page_at_launch = ui.uses_single_key_shortcuts = false;
+    ui.side_panel_width = 400;
+    ui.logs_height = 300;
+    ui.last_shown = "0 3 my lecture.raft";
+    raft::course::StudentProgress& progress = ui.progress;
+    progress.completed_ids = {"figure-8"};
+    progress.Record("lesson-01", ~0ULL, {7, 2, raft::LocalizedText("Who?"), 1, false});
+    progress.Record("lesson-01", ~0ULL, {.is_correct = true, .commands = {"crash S1"}}, "7");
+    progress.MergePlace(~0ULL, {progress.Tick(), "lesson-01", 4});
+    progress.MergePlace(1, {progress.Tick(), "", 2});
+    progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0, {"7"}};
+    return ui;
+}
+
+}  // namespace
+
+TEST_CASE("settings: every value round-trips through text") {
+    const UiState unusual = Unusual();
+    const std::string text = core::SettingsText(unusual);
+    CHECK(text != core::SettingsText(UiState()));
+
+    UiState ui;
+    CHECK(core::ApplySettings(text, ui).empty());
+
+    CHECK(core::SettingsText(ui) == text);
+    CHECK(ui.custom_server_positions == unusual.custom_server_positions);
+    CHECK(ui.last_shown == unusual.last_shown);
+    CHECK(ui.progress.places == unusual.progress.places);
+}
+
+TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
+    UiState ui;
+    const auto complaints = core::ApplySettings(
+        R"({"theme": "neon", "size": 900, "start-page": "yes", "places": [[2, 0]],
+            "language": "zh",
+            "state-editor": [1], "from-a-later-version": true})",
+        ui);
+    CHECK(complaints.size() == 5);
+    CHECK(complaints.front().find("theme") != std::string::npos);
+    CHECK(ui.language == kChinese);
+    ui.language = raft::Language::kEnglish;
+    CHECK(core::SettingsText(ui) == core::SettingsText(UiState()));
+}
+
+TEST_CASE("settings: a file from an earlier layout keeps preferences and gets the default layout") {
+    UiState ui;
+    CHECK(core::ApplySettings(
+              R"({"theme": "dark", "stage": "terms", "view": "roles", "story": true, "dock": false,
+                  "inspector": true, "timeline": true, "legend": true, "caption": false,
+                  "no-hints": true, "hints-seen": ["play"], "story-width": 300, "dock-width": 350,
+                  "dock-height": 200, "timeline-height": 300})",
+              ui)
+              .empty());
+    CHECK(ui.theme == render::ThemeKind::kDark);
+    ui.theme = render::ThemeKind::kLight;
+    CHECK(core::SettingsText(ui) == core::SettingsText(UiState()));
+}
+
+TEST_CASE("settings: a corrupt file affects only the values that it names") {
+    const std::string good = core::SettingsText(Unusual());
+    std::mt19937 random(1);  // Fixed seed.
+    for (int i = 0; i < 2000; ++i) {
+        std::string text = good;
+        const int changes = 1 + static_cast<int>(random() % 5);
+        for (int j = 0; j < changes; ++j)
+            text[random() % text.size()] = static_cast<char>(random());
+        if (i % 3 == 0) text.resize(random() % text.size());
+        UiState ui;
+        (void)core::ApplySettings(text, ui);
+        CHECK(ui.user_ui_scale >= 0.5F);
+        CHECK(ui.user_ui_scale <= 3);
+        CHECK(ui.side_panel_width >= 0);
+    }
+}
+
+TEST_CASE("settings file: two windows keep each other's answers") {
+    const TempDir folder;
+    const std::string path = folder.At("settings.json");
+    for (const char* const lesson : {"first", "second"}) {
+        UiState ui;  // Each has started before the other saved.
+        ui.progress.Record(lesson, raft::Fnv1a(lesson), {.is_correct = true});
+        core::SettingsFile(path).Flush(ui);
+    }
+    UiState ui;
+    REQUIRE(core::SettingsFile(path).Load(ui));
+    CHECK(ui.progress.attempts.size() == 2);
+}
+
+TEST_CASE("settings: copies of the progress converge in any order, and keep the first answers") {
+    using raft::course::StudentProgress;
+    raft::Rng random(1);
+    const auto text_of = [](StudentProgress progress) { return core::MergeProgress(progress, ""); };
+    for (int round = 0; round < 200; ++round) {
+        std::array<StudentProgress, 3> tabs;
+        std::set<std::uint64_t> answered;
+        std::map<std::uint64_t, StudentProgress::Place> latest_places;
+        for (int step = 0; step < 30; ++step) {
+            StudentProgress& tab = tabs.at(random.Below(3));
+            const std::uint64_t item = random.Below(6);
+            if (random.OneIn(3)) {
+                (void)core::MergeProgress(tab, text_of(tabs.at(random.Below(3))));
+            } else if (random.OneIn(2)) {
+                const auto before = tab.attempts;
+                tab.Record("lesson", item, {.choice_index = 0, .is_correct = random.OneIn(2)});
+                CHECK(std::ranges::equal(before, std::span(tab.attempts).first(before.size()), {},
+                                         &raft::course::FirstAttempt::time,
+                                         &raft::course::FirstAttempt::time));
+                answered.insert(item);
+            } else if (random.OneIn(8)) {
+                tab.exam = {tab.Tick(), item};
+            } else {
+                tab.exam.selections[item] = {tab.Tick(), random.Below(4)};
+                const StudentProgress::Place place{tab.Tick(), "lesson", random.Below(9)};
+                tab.MergePlace(item, place);
+                CHECK(tab.PlaceInCourse() == place);
+                latest_places[item] = std::max(latest_places[item], place);
+            }
+        }
+        StudentProgress forward;
+        StudentProgress backward;
+        for (std::size_t i = 0; i < 3; ++i) {
+            forward.Merge(tabs.at(i));
+            backward.Merge(tabs.at(2 - i));
+        }
+        CHECK(text_of(forward) == text_of(backward));
+        CHECK(core::MergeProgress(forward, text_of(tabs[1])) == text_of(backward));
+        CHECK(forward.attempts.size() == answered.size());
+        CHECK(forward.places == latest_places);
+    }
+}
+
+TEST_CASE("settings: the progress is bounded, and exercises do not push out lessons") {
+    raft::course::StudentProgress progress;
+    progress.Record("lesson", 0, {});
+    progress.Record("lesson", 0, {.choice_index = 1, .is_correct = true});  // It replaces the skip.
+    raft::course::StudentProgress exercises;
+    for (std::uint64_t i = 1; i < 1200; ++i)
+        exercises.attempts.push_back({10 + i, "practice:a", i, {.is_correct = i > 1195}});
+    progress.Merge(exercises);
+    CHECK(progress.attempts.size() == raft::course::StudentProgress::kAttemptsMax);
+    CHECK(progress.TallyOf("lesson").right_count == 1);
+    CHECK(progress.TallyOf("practice:a").attempt_count == 10);
+    CHECK(progress.TallyOf("practice:a").right_count == 4);
+}
+
+TEST_CASE("settings: copies of the progress keep the latest places, in any order") {
+    using raft::course::StudentProgress;
+    constexpr std::uint64_t kCount = StudentProgress::kPlacesMax + 50;
+    std::array<StudentProgress, 2> tabs;
+    for (std::uint64_t time = 1; time <= kCount; ++time)
+        tabs.at(time % 2).MergePlace(time, {time, time == 100 ? "in-course" : "", 2});
+    tabs[0].MergePlace(1, {kCount + 1, "", 7});  // The other tab has the oldest place in it.
+    StudentProgress forward = tabs[0];
+    forward.Merge(tabs[1]);
+    StudentProgress backward = tabs[1];
+    backward.Merge(tabs[0]);
+    CHECK(forward.places == backward.places);
+    CHECK(forward.places.size() == StudentProgress::kPlacesMax);
+    CHECK(forward.PageOf(1) == 7);
+    CHECK(forward.PageOf(51) == 0);
+    CHECK(forward.PageOf(52) == 2);
+    CHECK(forward.PlaceInCourse().lesson_id == "in-course");
+}
+
+TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if corrupt") {
+    const TempDir folder;
+    UiState ui;
+    core::SettingsFile file(folder.At("raftarium/settings.json"));
+    CHECK_FALSE(file.Load(ui));
+    file.Flush(ui);
+    CHECK_FALSE(std::filesystem::exists(folder.At("raftarium/settings.json")));
+
+    ui = Unusual();
+    CHECK(file.has_unsaved_changes(ui));
+    file.Flush(ui);
+    CHECK_FALSE(file.has_unsaved_changes(ui));
+
+    UiState again;
+    CHECK(core::SettingsFile(folder.At("raftarium/settings.json")).Load(again));
+    CHECK(core::SettingsText(again) == core::SettingsText(ui));
+
+    folder.Write("broken.json", "{\"theme\": \"da");
+    UiState fresh;
+    CHECK_FALSE(core::SettingsFile(folder.At("broken.json")).Load(fresh));
+    CHECK(core::SettingsText(fresh) == core::SettingsText(UiState()));
+    CHECK_FALSE(std::filesystem::exists(folder.At("broken.json")));
+}
+
+TEST_CASE("settings file: every damaged version is kept, also one that appears later") {
+    const TempDir folder;
+    core::SettingsFile file(folder.At("settings.json"));
+    UiState ui;
+    for (const char* const text : {"{first", "[2]"}) {
+        folder.Write("settings.json", text);
+        CHECK_FALSE(file.Load(ui));
+        CHECK(raft::HasSubstring(file.TakeNotice().english(), "raftarium-damaged-settings-"));
+        CHECK(file.TakeNotice().empty());
+    }
+    folder.Write("settings.json", "{third");
+    file.Flush(Unusual());
+    CHECK_FALSE(file.TakeNotice().empty());
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-1.json")).value() == "{first");
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-2.json")).value() == "[2]");
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-3.json")).value() == "{third");
+}
+
+TEST_CASE("settings file: of two windows, the later answer and each one's changes stay") {
+    const TempDir folder;
+    const std::string path = folder.At("settings.json");
+    std::array<core::SettingsFile, 2> files{core::SettingsFile(path), core::SettingsFile(path)};
+    std::array<UiState, 2> windows;
+    for (std::size_t i = 0; i < 2; ++i) files.at(i).Load(windows.at(i));
+    const auto select = [](UiState& ui, std::uint64_t mask) {
+        ui.progress.exam.selections[7] = {ui.progress.Tick(), mask};
+    };
+    // The first window's clock runs ahead.
+    for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
+    windows[0].link_base_url = "https://example.org/";
+    windows[0].progress.MergePlace(1, {windows[0].progress.Tick(), "a", 2});
+    windows[0].progress.MergePlace(2, {windows[0].progress.Tick(), "b", 5});
+    files[0].Flush(windows[0]);
+    CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
+    CHECK(files[1].FollowOtherWindows(windows[1]));
+    select(windows[1], 1);
+    windows[1].reduced_motion = true;
+    windows[1].progress.MergePlace(2, {windows[1].progress.Tick(), "b", 3});
+    files[1].Flush(windows[1]);
+
+    UiState restarted;
+    REQUIRE(core::SettingsFile(path).Load(restarted));
+    CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
+    CHECK(restarted.link_base_url == "https://example.org/");
+    CHECK(restarted.reduced_motion);
+    CHECK(restarted.progress.PageOf(1) == 2);
+    CHECK(restarted.progress.PageOf(2) == 3);
+}
+
+}  // namespace app::settings_test
