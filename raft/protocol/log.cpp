@@ -15,9 +15,9 @@ const Entry& Log::At(Index index) const {
 }
 
 std::shared_ptr<Log::Block>& Log::MutableBlockAt(std::size_t slot) {
-    std::shared_ptr<BlockPage>& page = pages_[slot / kPageSize];
-    if (page.use_count() > 1) page = std::make_shared<BlockPage>(*page);
-    return page->blocks[slot % kPageSize / kBlockSize];
+    std::shared_ptr<Segment>& segment = segments_[slot / kSegmentSize];
+    if (segment.use_count() > 1) segment = std::make_shared<Segment>(*segment);
+    return segment->blocks[slot % kSegmentSize / kBlockSize];
 }
 
 Entries Log::Slice(Index first, std::size_t count) const {
@@ -50,13 +50,13 @@ void Log::Append(Entry entry) {
     const Index index = last_.index + 1;
     const std::size_t slot = SlotOf(index);
     const std::size_t offset = slot % kBlockSize;
-    const std::size_t page_index = slot / kPageSize;
-    RAFT_CHECK(page_index <= pages_.size());
-    if (page_index == pages_.size()) pages_.push_back(std::make_shared<BlockPage>());
+    const std::size_t segment_index = slot / kSegmentSize;
+    RAFT_CHECK(segment_index <= segments_.size());
+    if (segment_index == segments_.size()) segments_.push_back(std::make_shared<Segment>());
     if (BlockAt(slot) == nullptr) {
         MutableBlockAt(slot) = std::make_shared<Block>();
     } else if (BlockAt(slot)->used_slots > offset &&
-               (BlockAt(slot).use_count() > 1 || pages_[page_index].use_count() > 1)) {
+               (BlockAt(slot).use_count() > 1 || segments_[segment_index].use_count() > 1)) {
         // Another log that shares this block may be using the slot, so copy the block.
         auto copy = std::make_shared<Block>();
         std::copy_n(BlockAt(slot)->entries.begin(), offset, copy->entries.begin());
@@ -71,19 +71,21 @@ void Log::Append(Entry entry) {
 void Log::TruncateAfter(Index last) {
     RAFT_CHECK(last >= base_.index && last <= last_.index);
     const Term term = *TermAt(last);
-    // An empty log that starts in the middle of a page may not have allocated that page yet.
-    const std::size_t pages_needed = (SlotOf(last + 1) + kPageSize - 1) / kPageSize;
-    pages_.resize(std::min(pages_needed, pages_.size()));
+    // An empty log that starts in the middle of a segment may not have allocated that segment yet.
+    const std::size_t segments_needed = (SlotOf(last + 1) + kSegmentSize - 1) / kSegmentSize;
+    segments_.resize(std::min(segments_needed, segments_.size()));
     last_ = {term, last};
 }
 
 void Log::CompactTo(Index last) {
     RAFT_CHECK(last >= base_.index && last <= last_.index);
     base_ = {*TermAt(last), last};
-    const std::size_t compacted_pages = std::min(SlotOf(last + 1) / kPageSize, pages_.size());
-    pages_.erase(pages_.begin(), pages_.begin() + static_cast<std::ptrdiff_t>(compacted_pages));
-    first_slot_index_ += compacted_pages * kPageSize;
-    if (pages_.empty()) return;
+    const std::size_t compacted_segments =
+        std::min(SlotOf(last + 1) / kSegmentSize, segments_.size());
+    segments_.erase(segments_.begin(),
+                    segments_.begin() + static_cast<std::ptrdiff_t>(compacted_segments));
+    first_slot_index_ += compacted_segments * kSegmentSize;
+    if (segments_.empty()) return;
     for (std::size_t end = SlotOf(last + 1) / kBlockSize; end > 0; --end) {
         const std::size_t slot = (end - 1) * kBlockSize;
         if (BlockAt(slot) == nullptr) return;
@@ -94,8 +96,8 @@ void Log::CompactTo(Index last) {
 void Log::ResetTo(EntryId base) {
     base_ = base;
     last_ = base;
-    first_slot_index_ = base.index - base.index % kPageSize + 1;
-    pages_.clear();
+    first_slot_index_ = base.index - base.index % kSegmentSize + 1;
+    segments_.clear();
 }
 
 void Log::ShareWith(const Log& other) {

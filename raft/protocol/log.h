@@ -1,7 +1,7 @@
 // Log is the replicated log (Figure 2, log[]; §5.3), with a prefix that may be compacted (§7).
 //
 // The simulator copies whole clusters often, so storage is copy-on-write. Entries are stored in
-// fixed-size blocks, and block pointers in pages; copies of a log share both. A log appends to a
+// fixed-size blocks, and block pointers in segments; copies of a log share both. A log appends to a
 // shared block in place as long as no other log has written that slot, and otherwise copies the
 // block first. A copy costs one pointer per 1,024 entries. Logs that share storage must be used
 // from a single thread.
@@ -21,8 +21,8 @@ namespace raft {
 // Holds the entries (base().index, last_index()].
 class Log {
   public:
-    static constexpr std::size_t kBlockSize = 32;              // Entries per block.
-    static constexpr std::size_t kPageSize = 32 * kBlockSize;  // Entries per page.
+    static constexpr std::size_t kBlockSize = 32;                 // Entries per block.
+    static constexpr std::size_t kSegmentSize = 32 * kBlockSize;  // Entries per segment.
 
     // The last compacted entry (lastIncludedTerm and lastIncludedIndex), or {0, 0}.
     [[nodiscard]] EntryId base() const { return base_; }
@@ -78,23 +78,24 @@ class Log {
     };
 
     // A block pointer is null if the block is unwritten or entirely compacted.
-    struct BlockPage {
-        std::array<std::shared_ptr<Block>, kPageSize / kBlockSize> blocks{};
+    struct Segment {
+        std::array<std::shared_ptr<Block>, kSegmentSize / kBlockSize> blocks{};
     };
 
-    // The position of `index`, counted from the first slot of pages_[0].
+    // The position of `index`, counted from the first slot of segments_[0].
     [[nodiscard]] std::size_t SlotOf(Index index) const { return index - first_slot_index_; }
     [[nodiscard]] const std::shared_ptr<Block>& BlockAt(std::size_t slot) const {
-        return pages_[slot / kPageSize]->blocks[slot % kPageSize / kBlockSize];
+        return segments_[slot / kSegmentSize]->blocks[slot % kSegmentSize / kBlockSize];
     }
-    // Like BlockAt, but first copies the page if it is shared.
+    // Like BlockAt, but first copies the segment if it is shared.
     [[nodiscard]] std::shared_ptr<Block>& MutableBlockAt(std::size_t slot);
 
     EntryId base_{};
     EntryId last_{};
-    // The log index of the first slot of pages_[0]. Pages start at the same indexes in every log.
+    // The log index of the first slot of segments_[0]. Segments start at the same indexes in every
+    // log.
     Index first_slot_index_ = 1;
-    std::vector<std::shared_ptr<BlockPage>> pages_{};
+    std::vector<std::shared_ptr<Segment>> segments_{};
 };
 
 }  // namespace raft

@@ -151,13 +151,13 @@ MsgId WhyNoCrash(const View& view) {
 
 // ---- Rows of the action table ----
 
-void OpenClusterMenu(const View& view, MenuPage page) {
-    view.ViewState<ClusterMenuRequest>().page = page;
+void OpenClusterMenu(const View& view, Submenu submenu) {
+    view.ViewState<ClusterMenuRequest>().submenu = submenu;
     view.ui.picture.OpenMenu({TargetKind::kRing, 0, 0}, {});
 }
 
 // Opens the Options dialog on `tab`, or closes it.
-auto TogglesOptions(MenuPage tab) {
+auto TogglesOptions(Submenu tab) {
     return [=](const View& view) {
         if (view.ui.IsOpen(Dialog::kOptions)) return view.ui.Close(Dialog::kOptions);
         view.ViewState<ClusterMenuRequest>().options_tab = tab;
@@ -232,7 +232,7 @@ std::vector<ActionSpec> ActionBarRows() {
         {.title = _("Partition the network…"),
          .description = _("Isolate the leader, or split the servers into two groups."),
          .chords = {ImGuiKey_X},
-         .handler = [](const View& view) { OpenClusterMenu(view, MenuPage::kPartition); },
+         .handler = [](const View& view) { OpenClusterMenu(view, Submenu::kPartition); },
          .disabled_reason =
              [](const View& view) {
                  return Unless(view.cluster.servers().size() > 1, _("There is only one server."));
@@ -274,7 +274,7 @@ std::vector<ActionSpec> MembersAndOptionsRows() {
     return {
         {.title = _("Change membership…"),
          .description = _("Add or remove servers, one at a time or by joint consensus."),
-         .handler = [](const View& view) { OpenClusterMenu(view, MenuPage::kMembers); },
+         .handler = [](const View& view) { OpenClusterMenu(view, Submenu::kMembers); },
          .id = Action::kMembers,
          .scope = ActionScope::kSandbox},
         ChangeAction(_("Add a server"),
@@ -289,7 +289,7 @@ std::vector<ActionSpec> MembersAndOptionsRows() {
         {.title = _("Options…"),
          .description = _("Cluster size, election timeout, heartbeat interval, network and "
                           "protocol options."),
-         .handler = TogglesOptions(MenuPage::kClusterOptions),
+         .handler = TogglesOptions(Submenu::kClusterOptions),
          .id = Action::kOptions,
          .scope = ActionScope::kSandbox},
     };

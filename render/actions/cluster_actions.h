@@ -56,10 +56,10 @@ inline constexpr MsgId kNoLeader{_("There is no leader.")};
 // Includes that reason only where `DrawWaitingChange` is not on screen, as in a lesson.
 [[nodiscard]] MsgId WhyNoChange(const View& view, const raft::MembershipChange& change);
 
-// ---- Menu pages ----
+// ---- Submenus ----
 
-enum class MenuPage : std::uint8_t {
-    kMain,    // All actions of the target but the rare faults. Its menu opens on this page.
+enum class Submenu : std::uint8_t {
+    kMain,    // All actions of the target but the rare faults. Its menu opens on this submenu.
     kFaults,  // The rare faults.
     kAll,     // Both, for lessons and the text view.
     // The cluster's menus.
@@ -74,11 +74,11 @@ enum class MenuPage : std::uint8_t {
 
 // View state through which the action bar and the actions open the cluster's menus and options.
 struct ClusterMenuRequest {
-    MenuPage page = MenuPage::kMain;  // The page on which the next menu opens.
-    // The first page of the menu that the current click has closed, so that the click does not
+    Submenu submenu = Submenu::kMain;  // The submenu on which the next menu opens.
+    // The first submenu of the menu that the current click has closed, so that the click does not
     // reopen it.
-    std::optional<MenuPage> page_closed_by_current_click{};
-    MenuPage options_tab = MenuPage::kClusterOptions;
+    std::optional<Submenu> closed_by_current_click{};
+    Submenu options_tab = Submenu::kClusterOptions;
 };
 
 }  // namespace render::views

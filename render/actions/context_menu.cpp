@@ -33,11 +33,11 @@ constexpr float kMenuCheckColumnWidth = 24;  // The column of check marks.
 constexpr Vec2 kMenuChipSize{60, 40};
 
 struct MenuState {
-    MenuPage initial_page = MenuPage::kMain;
+    Submenu initial_submenu = Submenu::kMain;
     MenuPlace place{};
     std::size_t selected_row = kNoRow;   // Selected with the arrow keys.
     std::optional<Slot> focused_chip{};  // The server that Tab has reached, instead of a row.
-    std::vector<MenuRow> first_rows{};   // Those that the page had when it opened.
+    std::vector<MenuRow> first_rows{};   // Those that the submenu had when it opened.
     bool was_closed_by_row = false;      // Until the next single click.
     std::size_t lesson_page = 0;         // `Narration::page` when the menu opened.
 };
@@ -216,14 +216,14 @@ void DrawServerPicker(const View& view, const Menu& menu, MenuState& state, floa
     ImGui::SetCursorScreenPos({picker_area.min.x, picker_area.max.y});
 }
 
-void GoToMenuPage(const View& view, MenuState& state, MenuPage page) {
-    state.place = {page, InitialPicks(view.cluster, page)};
+void GoToSubmenu(const View& view, MenuState& state, Submenu submenu) {
+    state.place = {submenu, InitialPicks(view.cluster, submenu)};
     state.first_rows.clear();
     state.focused_chip.reset();
     // The shortcut followed by Enter isolates the selected server, or else the leader.
     const std::size_t preset_row =
         ServerAt(view.cluster, view.ui.picture.selected_target) != nullptr ? 1 : 0;
-    state.selected_row = page == MenuPage::kPartition ? preset_row : kNoRow;
+    state.selected_row = submenu == Submenu::kPartition ? preset_row : kNoRow;
     if (state.selected_row == kNoRow && view.ui.keyboard_focus.current() != 0)
         state.selected_row = 0;
 }
@@ -233,11 +233,11 @@ void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     view.ui.toast_text = view.Say(row.disabled_reason);
     if (!row.disabled_reason.empty()) return;
     // Choosing another method keeps the servers that were picked.
-    if (row.submenu_page && row.is_radio_button) {
-        state.place.page = *row.submenu_page;
+    if (row.submenu && row.is_radio_button) {
+        state.place.submenu = *row.submenu;
         return;
     }
-    if (row.submenu_page) return GoToMenuPage(view, state, *row.submenu_page);
+    if (row.submenu) return GoToSubmenu(view, state, *row.submenu);
     PerformMenuRow(view, row);
     state.was_closed_by_row = true;
     ImGui::CloseCurrentPopup();
@@ -341,7 +341,7 @@ bool IsLike(const sim::Command& command, const sim::Command& other) {
 // Returns whether a lesson offers `row`: a few basic faults, and the commands that its task needs.
 bool IsForLesson(const MenuRow& row, const Narration& narration) {
     const auto* const command = row.intent.As<sim::Command>();
-    if (row.submenu_page || command == nullptr) return false;
+    if (row.submenu || command == nullptr) return false;
     // A task may depend on why a membership change is refused, so that row stays, with its reason.
     if (!row.disabled_reason.empty() && !command->Is<sim::ChangeMembers>()) return false;
     if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage && !crash->torn;
@@ -537,7 +537,7 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float w
 }
 
 Menu LessonMenuOf(const View& view, const Target& target) {
-    Menu menu = MenuOf(view, target, {.page = MenuPage::kAll});
+    Menu menu = MenuOf(view, target, {.submenu = Submenu::kAll});
     std::erase_if(menu.rows,
                   [&](const MenuRow& row) { return !IsForLesson(row, view.app_state.narration); });
     for (MenuRow& row : menu.rows) row.has_separator = false;
@@ -567,8 +567,8 @@ void DrawMenu(const View& view) {
     }
     auto& request = view.ViewState<ClusterMenuRequest>();
     if (!ui.picture.menu_popup_opened) {
-        state.initial_page = std::exchange(request.page, MenuPage::kMain);
-        GoToMenuPage(view, state, state.initial_page);
+        state.initial_submenu = std::exchange(request.submenu, Submenu::kMain);
+        GoToSubmenu(view, state, state.initial_submenu);
         state.lesson_page = view.app_state.narration.page;
         ImGui::OpenPopup(kMenuId);
         ui.picture.menu_popup_opened = true;
@@ -578,7 +578,7 @@ void DrawMenu(const View& view) {
         if (message_is_moving && (!view.InLesson() || view.app_state.narration.has_left_page()))
             view.PostIntent(Pause{});
     }
-    const bool is_lesson_menu = view.InLesson() && state.place.page == MenuPage::kMain;
+    const bool is_lesson_menu = view.InLesson() && state.place.submenu == Submenu::kMain;
     Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.picture.menu_target)
                                : MenuOf(view, ui.picture.menu_target, state.place);
     if (!view.InLesson() && !menu.rows.empty() && ui.picture.menu_target.kind != TargetKind::kRing)
@@ -595,7 +595,7 @@ void DrawMenu(const View& view) {
         const bool user_left_menu =
             !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
         if (user_left_menu && ui.picture.menu_target.kind == TargetKind::kRing)
-            request.page_closed_by_current_click = state.initial_page;
+            request.closed_by_current_click = state.initial_submenu;
         // The target can vanish, and a lesson's task or page can end, while the menu is open.
         const bool is_on_page =
             view.AcceptsActions() && view.app_state.narration.page == state.lesson_page;

@@ -1,4 +1,4 @@
-// Builds the rows of each menu page from the state of the cluster.
+// Builds the rows of each submenu from the state of the cluster.
 #include "render/actions/menu_content.h"
 
 #include <algorithm>
@@ -44,9 +44,9 @@ class MenuBuilder {
                  const MsgId& disabled_reason = {}) {
         return Add(Say(label), command, disabled_reason);
     }
-    MenuRow& AddPage(const MsgId& label, MenuPage page) {
+    MenuRow& AddSubmenu(const MsgId& label, Submenu submenu) {
         MenuRow& row = Add(Say(label), Intent());
-        row.submenu_page = page;
+        row.submenu = submenu;
         return row;
     }
     MenuRow& AddOption(const MsgId& label, const MsgId& note, bool checked,
@@ -495,17 +495,17 @@ void AddMemberRows(const View& view, const MenuPlace& place, MenuBuilder& menu) 
         menu.Add(menu.Say(label, {{"server", menu.Names({change.server})}}),
                  sim::Command(sim::ChangeMembers{change}), WhyNoChange(view, change));
     }
-    const auto add_method = [&](MenuPage page, const MsgId& label, const MsgId& note) {
-        MenuRow& row = menu.AddPage(label, page);
+    const auto add_method = [&](Submenu submenu, const MsgId& label, const MsgId& note) {
+        MenuRow& row = menu.AddSubmenu(label, submenu);
         row.note = note;
-        row.checked = place.page == page;
+        row.checked = place.submenu == submenu;
         row.is_radio_button = true;
     };
     menu.Separate();
-    add_method(MenuPage::kMembers, _("By joint consensus"),
+    add_method(Submenu::kMembers, _("By joint consensus"),
                _("During the change, every decision needs a majority of the old voters and a "
                  "majority of the new voters."));
-    add_method(MenuPage::kSingleChanges, _("One server at a time"),
+    add_method(Submenu::kSingleChanges, _("One server at a time"),
                _("Each change waits until the one before it is committed."));
     // There are always further new servers to choose.
     const std::vector<NodeId>& voters = place.picked_servers;
@@ -522,7 +522,7 @@ void AddMemberRows(const View& view, const MenuPlace& place, MenuBuilder& menu) 
                                 ? _("Add new servers in numerical order.")
                                 : WhyNoChange(view, change));
     row.is_main_button = true;
-    if (place.page != MenuPage::kSingleChanges || !row.disabled_reason.empty()) return;
+    if (place.submenu != Submenu::kSingleChanges || !row.disabled_reason.empty()) return;
     row.prerequisite_commands = SingleChangesTo(view.cluster, voters);
     row.intent = row.prerequisite_commands.back();
     row.prerequisite_commands.pop_back();
@@ -691,33 +691,33 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
     const sim::Cluster& cluster = view.cluster;
     Menu menu{.title = view.Say(_("Cluster"))};
     MenuBuilder builder(view, menu);
-    switch (place.page) {
-        case MenuPage::kMain:
-        case MenuPage::kFaults:
-        case MenuPage::kAll:
-            builder.AddPage(_("Partition the network…"), MenuPage::kPartition);
-            builder.AddPage(_("Change membership…"), MenuPage::kMembers);
+    switch (place.submenu) {
+        case Submenu::kMain:
+        case Submenu::kFaults:
+        case Submenu::kAll:
+            builder.AddSubmenu(_("Partition the network…"), Submenu::kPartition);
+            builder.AddSubmenu(_("Change membership…"), Submenu::kMembers);
             AddReleaseRows(cluster, builder.Separate());
             break;
-        case MenuPage::kPartition:
+        case Submenu::kPartition:
             menu.title = view.Say(_("Partition the network…"));
             menu.hint = _("To cut single links, drag a line across them in the cluster.");
             AddPartitionRows(view, place.picked_servers, builder);
             break;
-        case MenuPage::kMembers:
-        case MenuPage::kSingleChanges:
+        case Submenu::kMembers:
+        case Submenu::kSingleChanges:
             menu.title = view.Say(_("Change membership…"));
             AddMemberRows(view, place, builder);
             break;
-        case MenuPage::kClusterOptions:
+        case Submenu::kClusterOptions:
             AddSizeAndTimerRows(cluster, builder);
             AddNetworkRows(cluster.options(), builder);
             AddReleaseRows(cluster, builder.Separate());
             break;
-        case MenuPage::kProtocolOptions:
+        case Submenu::kProtocolOptions:
             AddProtocolOptionRows(cluster.options(), builder);
             break;
-        case MenuPage::kClientOptions:
+        case Submenu::kClientOptions:
             AddClientOptionRows(cluster, builder);
             break;
     }
@@ -725,18 +725,18 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
     return menu;
 }
 
-// Keeps the rows of `page`, in their groups, and adds the row that leads to the rare faults.
-void KeepRowsOf(const View& view, MenuPage page, Menu& menu) {
+// Keeps the rows of `submenu`, in their groups, and adds the row that leads to the rare faults.
+void KeepRowsOf(const View& view, Submenu submenu, Menu& menu) {
     std::vector<MenuRow> all_rows = std::exchange(menu.rows, {});
     bool begins_group = false;
     for (MenuRow& row : all_rows) {
         begins_group = begins_group || row.has_separator;
-        if (row.is_rare_fault != (page == MenuPage::kFaults)) continue;
+        if (row.is_rare_fault != (submenu == Submenu::kFaults)) continue;
         row.has_separator = std::exchange(begins_group, false) && !menu.rows.empty();
         menu.rows.push_back(std::move(row));
     }
-    if (page == MenuPage::kFaults || menu.rows.size() == all_rows.size()) return;
-    MenuBuilder(view, menu).Separate().AddPage(_("Rare faults…"), MenuPage::kFaults);
+    if (submenu == Submenu::kFaults || menu.rows.size() == all_rows.size()) return;
+    MenuBuilder(view, menu).Separate().AddSubmenu(_("Rare faults…"), Submenu::kFaults);
 }
 
 }  // namespace
@@ -807,12 +807,12 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
                                  {{"a", builder.Names({a})}, {"b", builder.Names({b})}});
         AddLinkRows(cluster, a, b, builder);
     }
-    if (place.page != MenuPage::kAll) KeepRowsOf(view, place.page, menu);
+    if (place.submenu != Submenu::kAll) KeepRowsOf(view, place.submenu, menu);
     return menu;
 }
 
-std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
-    if (page != MenuPage::kMembers && page != MenuPage::kSingleChanges) return {};
+std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, Submenu submenu) {
+    if (submenu != Submenu::kMembers && submenu != Submenu::kSingleChanges) return {};
     return PlannedConfiguration(cluster).voters;
 }
 

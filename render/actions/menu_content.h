@@ -16,7 +16,7 @@ namespace render::views {
 
 struct MenuRow {
     std::string label{};
-    Intent intent{};                // Unused if `submenu_page` is set.
+    Intent intent{};                // Unused if `submenu` is set.
     MsgId disabled_reason{};        // Why the row is disabled; empty if it is enabled.
     raft::LocalizedText note{};     // An explanation below the label.
     std::optional<bool> checked{};  // Set for an option.
@@ -24,12 +24,12 @@ struct MenuRow {
     std::string shortcut{};         // Its key, if it has one.
     // Executed before `intent`, which depends on them.
     std::vector<raft::sim::Command> prerequisite_commands{};
-    std::optional<MenuPage> submenu_page{};  // Set if the row leads to another page.
-    bool is_main_button = false;  // It is drawn as a button, and applies the menu's choices.
-    bool is_requested = false;    // It is the action that a lesson's page asks for.
-    bool has_separator = false;   // Has a line above it.
-    bool is_rare_fault = false;   // Listed on `MenuPage::kFaults` instead of the main page.
-    MsgId heading{};              // Of the group that begins with this row, in the Options dialog.
+    std::optional<Submenu> submenu{};  // Set if the row leads to another submenu.
+    bool is_main_button = false;       // It is drawn as a button, and applies the menu's choices.
+    bool is_requested = false;         // It is the action that a lesson's page asks for.
+    bool has_separator = false;        // Has a line above it.
+    bool is_rare_fault = false;        // Listed on `Submenu::kFaults` instead of the main submenu.
+    MsgId heading{};          // Of the group that begins with this row, in the Options dialog.
     std::string lesson_id{};  // The lesson or the scenario that teaches the option; may be empty.
     // If not empty, the row is a setting with these values, each with its label and intent.
     std::vector<MenuRow> values{};
@@ -51,14 +51,14 @@ struct Menu {
 
 // Where the user is within a menu.
 struct MenuPlace {
-    MenuPage page = MenuPage::kMain;
+    Submenu submenu = Submenu::kMain;
     std::vector<raft::NodeId> picked_servers{};  // The servers that are toggled on, sorted.
 };
 
-inline constexpr std::array<std::pair<MenuPage, MsgId>, 3> kOptionsTabs{{
-    {MenuPage::kClusterOptions, _("Cluster")},
-    {MenuPage::kProtocolOptions, _("Protocol")},
-    {MenuPage::kClientOptions, _("Clients")},
+inline constexpr std::array<std::pair<Submenu, MsgId>, 3> kOptionsTabs{{
+    {Submenu::kClusterOptions, _("Cluster")},
+    {Submenu::kProtocolOptions, _("Protocol")},
+    {Submenu::kClientOptions, _("Clients")},
 }};
 
 // Says which Raft runs, and whether messages are lost at random. Timing is not part of it.
@@ -72,11 +72,11 @@ struct ProtocolLabel {
 [[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);
 // Returns the few rows of that menu that a lesson offers, beginning with the requested action.
 [[nodiscard]] Menu LessonMenuOf(const View& view, const Target& target);
-// Posts the intents of `row`. REQUIRES: it is enabled, and leads to no other page.
+// Posts the intents of `row`. REQUIRES: it is enabled, and leads to no other submenu.
 void PerformMenuRow(const View& view, const MenuRow& row);
-// Returns the servers that are toggled on when `page` opens.
+// Returns the servers that are toggled on when `submenu` opens.
 [[nodiscard]] std::vector<raft::NodeId> InitialPicks(const raft::sim::Cluster& cluster,
-                                                     MenuPage page);
+                                                     Submenu submenu);
 // Returns a label such as "Write x = 1".
 [[nodiscard]] std::string ProposeLabel(const View& view, const raft::sim::ClientCommand& put);
 

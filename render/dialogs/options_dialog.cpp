@@ -56,9 +56,8 @@ void DescribeOption(Form& form, const MenuRow& row) {
                    row);
         return DescribeLessonLink(form, row);
     }
-    if (row.submenu_page) {
-        if (form.Button(row.label))
-            view.ViewState<ClusterMenuRequest>().options_tab = *row.submenu_page;
+    if (row.submenu) {
+        if (form.Button(row.label)) view.ViewState<ClusterMenuRequest>().options_tab = *row.submenu;
     } else if (row.values.empty()) {
         perform_if(form.Button(row.label, {.is_enabled = is_enabled}), row);
     } else if (row.slider_text.empty()) {
@@ -75,12 +74,12 @@ void DescribeOption(Form& form, const MenuRow& row) {
 void DescribeOptions(Form& form) {
     const View& view = form.view;
     if (form.is_new()) view.ViewState<DraggedSlider>() = {};
-    MenuPage& current_tab = view.ViewState<ClusterMenuRequest>().options_tab;
-    for (const auto& [page, name] : kOptionsTabs) {
-        if (form.Button(name, {.is_on = page == current_tab})) current_tab = page;
+    Submenu& current_tab = view.ViewState<ClusterMenuRequest>().options_tab;
+    for (const auto& [submenu, name] : kOptionsTabs) {
+        if (form.Button(name, {.is_on = submenu == current_tab})) current_tab = submenu;
     }
     form.NewLine();
-    for (const MenuRow& row : MenuOf(view, {TargetKind::kRing}, {.page = current_tab}).rows)
+    for (const MenuRow& row : MenuOf(view, {TargetKind::kRing}, {.submenu = current_tab}).rows)
         DescribeOption(form, row);
 }
 

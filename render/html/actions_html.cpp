@@ -41,13 +41,13 @@ void WriteMenuRows(const View& view, HtmlWriter& html, const Menu& menu, const s
                                               : view.Say(row.disabled_reason)}});
         if (!pressed) continue;
         view.ui.toast_text = view.Say(row.disabled_reason);
-        if (row.submenu_page) place.page = *row.submenu_page;
-        if (is_enabled && !row.submenu_page) PerformMenuRow(view, row);
+        if (row.submenu) place.submenu = *row.submenu;
+        if (is_enabled && !row.submenu) PerformMenuRow(view, row);
     }
 }
 
 void WriteMenusOf(const View& view, HtmlWriter& html, const std::vector<Target>& targets) {
-    MenuPlace place{.page = MenuPage::kAll};
+    MenuPlace place{.submenu = Submenu::kAll};
     for (const Target& target : targets) {
         const std::string name = TargetName(view, target);
         const std::string key = "do " + name + " " + std::to_string(target.id);
@@ -66,15 +66,15 @@ void WriteMenusOf(const View& view, HtmlWriter& html, const std::vector<Target>&
 
 void WriteClusterMenus(const View& view, HtmlWriter& html) {
     struct Places {
-        MenuPlace partition{.page = MenuPage::kPartition};
-        MenuPlace members{.page = MenuPage::kMembers};
+        MenuPlace partition{.submenu = Submenu::kPartition};
+        MenuPlace members{.submenu = Submenu::kMembers};
     };
     const auto write = [&](const std::string& key, const std::string& label, MenuPlace& place) {
         html.Open("div", {{"class", "menu"}});
         if (html.Disclosure(key, label)) {
             WriteMenuRows(view, html, MenuOf(view, {TargetKind::kRing}, place), key, "", place);
         } else {
-            place.picked_servers = InitialPicks(view.cluster, place.page);
+            place.picked_servers = InitialPicks(view.cluster, place.submenu);
         }
         html.Close();
     };

@@ -124,13 +124,13 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
                {color, theme.font_size.small, FontKind::kSemiBold, Align::kCenter},
                box.width() - theme.spacing.tight);
 
-    std::optional<MenuPage> page;  // Of the menu that the button opens.
-    if (button.action == Action::kPartition) page = MenuPage::kPartition;
-    if (button.action == Action::kMembers) page = MenuPage::kMembers;
+    std::optional<Submenu> submenu;  // Of the menu that the button opens.
+    if (button.action == Action::kPartition) submenu = Submenu::kPartition;
+    if (button.action == Action::kMembers) submenu = Submenu::kMembers;
     const bool closes_menu =
-        page && page == view.ViewState<ClusterMenuRequest>().page_closed_by_current_click;
+        submenu && submenu == view.ViewState<ClusterMenuRequest>().closed_by_current_click;
     // A double click on Crash must not crash the next server too. Requests can be repeated.
-    const bool is_slip = IsRepeatedClick() && !page && button.action != Action::kPropose &&
+    const bool is_slip = IsRepeatedClick() && !submenu && button.action != Action::kPropose &&
                          button.action != Action::kRead;
     if (clicked && !closes_menu && !is_slip) Perform(view, spec);
 }
@@ -255,7 +255,7 @@ void DrawActionBar(const View& view, const Rect& rect) {
     }
     EndPanel();
     if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
-        view.ViewState<ClusterMenuRequest>().page_closed_by_current_click.reset();
+        view.ViewState<ClusterMenuRequest>().closed_by_current_click.reset();
 }
 
 void WriteActionBar(const View& view, HtmlWriter& html) {

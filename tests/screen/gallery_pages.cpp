@@ -166,17 +166,17 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     add("menu-server-low", {TargetKind::kServer, 1, 0}, {1180, 660});
     add("menu-link", {TargetKind::kLink, 0, 1}, {560, 300});
     add("menu-ring", {TargetKind::kRing, 0, 0}, {500, 300});
-    for (const auto& one : {std::pair{"menu-partition", views::MenuPage::kPartition},
-                            std::pair{"menu-members", views::MenuPage::kMembers}}) {
+    for (const auto& one : {std::pair{"menu-partition", views::Submenu::kPartition},
+                            std::pair{"menu-members", views::Submenu::kMembers}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](core::Workspace&, UiState& ui) {
-                             ui.view_state.Of<views::ClusterMenuRequest>().page = one.second;
+                             ui.view_state.Of<views::ClusterMenuRequest>().submenu = one.second;
                              ui.picture.menu_target = {TargetKind::kRing, 0, 0};
                              ui.picture.menu_position = {300, 100};
                          }});
     }
-    for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
-                            std::pair{"options-clients", views::MenuPage::kClientOptions},
-                            std::pair{"options-protocol", views::MenuPage::kProtocolOptions}}) {
+    for (const auto& one : {std::pair{"options", views::Submenu::kClusterOptions},
+                            std::pair{"options-clients", views::Submenu::kClientOptions},
+                            std::pair{"options-protocol", views::Submenu::kProtocolOptions}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](core::Workspace&, UiState& ui) {
                              ui.view_state.Of<views::ClusterMenuRequest>().options_tab = one.second;
                              ui.Open(views::Dialog::kOptions);

@@ -42,30 +42,30 @@ void UpdateNotice(const Event& event, raft::explain::Notice& notice) {
 
 }  // namespace
 
-const Event* EventPageCache::Find(raft::sim::History& history, EventId id) {
+const Event* EventCache::Find(raft::sim::History& history, EventId id) {
     // The end of a branch may have been replaced.
     if (std::exchange(history_change_count_, history.change_count()) != history.change_count())
-        pages_.clear();
+        batches_.clear();
     const raft::sim::BranchId branch = history.branch();
     const EventId branch_end_id = history.branches()[branch].end_event;
     if (id == 0 || id > branch_end_id) return nullptr;
-    const EventId page_first_id = id - id % kPageSize;
-    auto page = std::find_if(pages_.begin(), pages_.end(), [&](const Page& candidate) {
-        return candidate.branch == branch && candidate.first_event_id == page_first_id;
+    const EventId batch_first_id = id - id % kBatchSize;
+    auto batch = std::find_if(batches_.begin(), batches_.end(), [&](const Batch& candidate) {
+        return candidate.branch == branch && candidate.first_event_id == batch_first_id;
     });
-    // The page was loaded before the branch reached `id`.
-    if (page != pages_.end() && page->last_event_id < id) {
-        pages_.erase(page);
-        page = pages_.end();
+    // The batch was loaded before the branch reached `id`.
+    if (batch != batches_.end() && batch->last_event_id < id) {
+        batches_.erase(batch);
+        batch = batches_.end();
     }
-    if (page == pages_.end()) {
-        if (pages_.size() == kPagesMax) pages_.pop_front();
-        const EventId page_last_id = std::min(page_first_id + kPageSize - 1, branch_end_id);
-        pages_.push_back({branch, page_first_id, page_last_id,
-                          history.Events(branch, page_first_id, page_last_id)});
-        page = pages_.end() - 1;
+    if (batch == batches_.end()) {
+        if (batches_.size() == kBatchesMax) batches_.pop_front();
+        const EventId batch_last_id = std::min(batch_first_id + kBatchSize - 1, branch_end_id);
+        batches_.push_back({branch, batch_first_id, batch_last_id,
+                            history.Events(branch, batch_first_id, batch_last_id)});
+        batch = batches_.end() - 1;
     }
-    const auto& events = page->events;
+    const auto& events = batch->events;
     const auto found =
         std::lower_bound(events.begin(), events.end(), id,
                          [](const Event& event, EventId wanted) { return event.id < wanted; });
@@ -131,7 +131,7 @@ void EventFeed::Load(History& history) {
 
 const Event* EventFeed::Find(History& history, EventId id) {
     if (const Event* event = recent_events_.Find(id)) return event;
-    return page_cache_.Find(history, id);
+    return event_cache_.Find(history, id);
 }
 
 raft::explain::StepCaption EventFeed::DescribeStep(History& history, raft::sim::StepSize size) {

@@ -13,28 +13,28 @@
 
 namespace app::core {
 
-// A FIFO cache of events, fetched from the history in pages because lookups tend to be close
+// A FIFO cache of events, fetched from the history in batches because lookups tend to be close
 // together.
-class EventPageCache {
+class EventCache {
   public:
     // Returns a past or future event on the path to the current branch, or null. The pointer stays
-    // valid until `kPagesMax` other pages have been loaded or the history changes.
+    // valid until `kBatchesMax` other batches have been loaded or the history changes.
     const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
-    void Clear() { pages_.clear(); }
+    void Clear() { batches_.clear(); }
 
   private:
-    static constexpr raft::sim::EventId kPageSize = 512;
-    static constexpr std::size_t kPagesMax = 24;
+    static constexpr raft::sim::EventId kBatchSize = 512;
+    static constexpr std::size_t kBatchesMax = 24;
 
-    struct Page {
+    struct Batch {
         raft::sim::BranchId branch = 0;
         raft::sim::EventId first_event_id = 0;
-        raft::sim::EventId last_event_id = 0;  // The last event id that the page covers.
+        raft::sim::EventId last_event_id = 0;  // The last event id that the batch covers.
         std::vector<raft::sim::Event> events{};
     };
 
-    std::deque<Page> pages_{};  // Oldest first.
-    // `History::change_count()` when the pages were loaded.
+    std::deque<Batch> batches_{};  // Oldest first.
+    // `History::change_count()` when the batches were loaded.
     std::uint64_t history_change_count_ = 0;
 };
 
@@ -67,7 +67,7 @@ class EventFeed {
     // Drops all events. Call it when the cluster is replaced.
     void Clear() {
         recent_events_.Clear();
-        page_cache_.Clear();
+        event_cache_.Clear();
         milestones_.Invalidate();
         hidden_commands_.reset();
     }
@@ -81,7 +81,7 @@ class EventFeed {
     void Load(raft::sim::History& history);  // Refills the list with up to 24,000 recent events.
 
     raft::explain::RecentEvents recent_events_{};
-    EventPageCache page_cache_{};
+    EventCache event_cache_{};
     raft::explain::BranchMilestones milestones_{};
     std::optional<raft::explain::HiddenCommands> hidden_commands_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.

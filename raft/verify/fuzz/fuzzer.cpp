@@ -161,7 +161,7 @@ struct RunFeatures {
 
     Strategy strategy;
     bool has_awkward_values;        // Keys and values contain `kAwkwardTexts`.
-    bool has_long_log;              // The run begins with `FillLogPage`.
+    bool has_long_log;              // The run begins with `FillLogSegment`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
     PartsPerMillion drift_bound;    // The clock drift that leases must allow for.
     int membership_change_percent;  // Steps that request a membership change.
@@ -228,7 +228,7 @@ class FuzzRun {
     }
 
     void Run() {
-        if (features_.has_long_log) FillLogPage();
+        if (features_.has_long_log) FillLogSegment();
         const Micros end_time = cluster_.now() + options_.fault_phase_duration;
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
         for (int n = 0; n < step_count && cluster_.now() < end_time && !HasFailed(); ++n) {
@@ -1022,10 +1022,10 @@ class FuzzRun {
 
     // Writes until the log ends just short of a page of its storage, so that the faults strike
     // while it crosses into the next page.
-    void FillLogPage() {
+    void FillLogSegment() {
         if (!EstablishLeader()) return;
         constexpr std::uint32_t kWritesPerSecond = 2000;
-        const Micros write_count = Micros{Log::kPageSize} - rng_.In(4, 20);
+        const Micros write_count = Micros{Log::kSegmentSize} - rng_.In(4, 20);
         const Micros duration = write_count * kSecond / kWritesPerSecond;
         Do(sim::Load{kWritesPerSecond, duration});
         cluster_.RunUntil(cluster_.now() + duration + 4 * HopDuration());

@@ -29,8 +29,8 @@ constexpr Target Server(std::uint64_t slot) {
     return {TargetKind::kServer, slot, 0};
 }
 
-void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage::kMain) {
-    screen.ui.view_state.Of<ClusterMenuRequest>().page = page;
+void Open(HeadlessScreen& screen, const Target& target, Submenu page = Submenu::kMain) {
+    screen.ui.view_state.Of<ClusterMenuRequest>().submenu = page;
     screen.ui.picture.menu_target = target;
     screen.ui.picture.menu_position = {300, 60};
     screen.ui.picture.menu_popup_opened = false;
@@ -209,7 +209,7 @@ TEST_CASE("partition menu: a crashed server is in no majority") {
         screen.Play("cluster 3\ntimeout S1\nrun until leader S1\n" + std::string(crashes));
         std::vector<MenuRow> rows;
         screen.Draw([&](const View& view) {
-            rows = MenuOf(view, kCluster, {.page = MenuPage::kPartition}).rows;
+            rows = MenuOf(view, kCluster, {.submenu = Submenu::kPartition}).rows;
         });
         const auto count = std::ranges::count(rows, label, &MenuRow::label);
         CHECK(count == 1);
@@ -236,7 +236,7 @@ TEST_CASE("menu: read modes are radio buttons, and choosing leases makes them wo
     box.OpenOptions("Clients");
     CHECK(box.Option("Read mode: lease") == "set checkquorum onset default-read lease");
     box.Draw([&](const View& view) {
-        const auto rows = MenuOf(view, kCluster, {.page = MenuPage::kClientOptions}).rows;
+        const auto rows = MenuOf(view, kCluster, {.submenu = Submenu::kClientOptions}).rows;
         CHECK(std::ranges::count_if(rows, &MenuRow::is_radio_button) == 4);
         for (const MenuRow& row : rows) {
             if (row.is_radio_button) CHECK(row.checked == (row.label == "Read mode: lease"));
@@ -352,7 +352,7 @@ TEST_CASE("action bar: a second click on Members closes its menu") {
 TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint consensus") {
     Sandbox box;
     box.Play(kFirstWrite);
-    Open(box, kCluster, MenuPage::kMembers);
+    Open(box, kCluster, Submenu::kMembers);
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_7}) box.Press(key);
     CHECK(box.Key(ImGuiKey_Enter).empty());
     CHECK(box.ui.toast_text == "Add new servers in numerical order.");
@@ -386,23 +386,23 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
         const raft::sim::Cluster& cluster = screen.history.cluster();
         std::vector<MenuRow> rows;
         screen.Draw([&](const View& view) {
-            const auto add = [&](const Target& target, MenuPage page) {
+            const auto add = [&](const Target& target, Submenu page) {
                 for (const MenuRow& row :
                      MenuOf(view, target, {page, {NodeAt(0), NodeAt(1)}}).rows) {
                     rows.push_back(row);
                     rows.insert(rows.end(), row.values.begin(), row.values.end());
                 }
             };
-            for (Slot slot = 0; slot < 5; ++slot) add(Server(slot), MenuPage::kAll);
+            for (Slot slot = 0; slot < 5; ++slot) add(Server(slot), Submenu::kAll);
             for (const auto* flight : cluster.network().InFlight())
-                add({TargetKind::kMessage, flight->id, 0}, MenuPage::kAll);
-            add({TargetKind::kLink, 0, 1}, MenuPage::kAll);
-            for (int page = 0; page <= static_cast<int>(MenuPage::kClientOptions); ++page)
-                add(kCluster, static_cast<MenuPage>(page));
+                add({TargetKind::kMessage, flight->id, 0}, Submenu::kAll);
+            add({TargetKind::kLink, 0, 1}, Submenu::kAll);
+            for (int page = 0; page <= static_cast<int>(Submenu::kClientOptions); ++page)
+                add(kCluster, static_cast<Submenu>(page));
         });
         for (const MenuRow& row : rows) {
             const auto* const command = row.intent.As<raft::sim::Command>();
-            if (command == nullptr || row.submenu_page || !row.values.empty() ||
+            if (command == nullptr || row.submenu || !row.values.empty() ||
                 !row.disabled_reason.empty())
                 continue;
             raft::sim::Cluster copy = cluster;
@@ -420,7 +420,7 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
 TEST_CASE("menu: a disabled row shows its reason and stays open") {
     Sandbox box;
     box.Play("crash S1\n");
-    Open(box, Server(1), MenuPage::kAll);
+    Open(box, Server(1), Submenu::kAll);
     CHECK(box.Row("Transfer leadership here").empty());
     CHECK(box.ui.toast_text == "There is no leader.");
     CHECK(box.ui.picture.menu_popup_opened);
@@ -530,18 +530,18 @@ TEST_CASE("options: Tab and the arrow keys reach a slider and move it by one ste
     CHECK(commands == "set election-timeout 150ms..500ms");
 }
 
-TEST_CASE("menu: a server's pages are short, and together have all of its actions") {
+TEST_CASE("menu: a server's submenus are short, and together have all of its actions") {
     Sandbox box;
     box.Play("crash S3\n");
     box.Draw([&](const View& view) {
         for (Slot slot = 0; slot < 3; ++slot) {
             std::vector<std::string> labels;
-            for (const MenuPage page : {MenuPage::kMain, MenuPage::kFaults}) {
-                const Menu menu = MenuOf(view, Server(slot), {.page = page});
+            for (const Submenu submenu : {Submenu::kMain, Submenu::kFaults}) {
+                const Menu menu = MenuOf(view, Server(slot), {.submenu = submenu});
                 CHECK(menu.rows.size() <= 12);
                 for (const MenuRow& row : menu.rows) labels.push_back(row.label);
             }
-            for (const MenuRow& row : MenuOf(view, Server(slot), {.page = MenuPage::kAll}).rows)
+            for (const MenuRow& row : MenuOf(view, Server(slot), {.submenu = Submenu::kAll}).rows)
                 CHECK_MESSAGE(std::ranges::count(labels, row.label) > 0, row.label);
         }
     });

@@ -112,7 +112,7 @@ TEST_CASE("fuzzer: some runs have awkward values in a snapshot, and some a log b
     bool has_long_log = false;
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
         const FuzzResult result = RunFuzzer(seed);
-        has_long_log = has_long_log || result.highest_commit_index > Log::kPageSize;
+        has_long_log = has_long_log || result.highest_commit_index > Log::kSegmentSize;
         if (has_awkward_snapshot) continue;
         const sim::Cluster cluster = ClusterAfter(Text(result));
         has_awkward_snapshot =
