@@ -62,7 +62,7 @@ raftarium_library(render_views
     course/illustration.cpp
     course/large_text.cpp
     course/lesson.cpp
-    course/mock_exam_page.cpp
+    course/mock_exam_screen.cpp
     course/page_content.cpp
     course/page_controls.cpp
     course/scrubber.cpp
@@ -82,11 +82,11 @@ raftarium_library(render_views
     dialogs/palette.cpp
     dialogs/qr_code_dialog.cpp
     dialogs/settings_dialog.cpp
-    pages/experiment_charts.cpp
-    pages/experiment_page.cpp
-    pages/model_checker_page.cpp
-    pages/rules_page.cpp
-    pages/state_editor_page.cpp
+    tools/experiment_charts.cpp
+    tools/experiment_screen.cpp
+    tools/model_checker_screen.cpp
+    tools/rules_screen.cpp
+    tools/state_editor_screen.cpp
     html/actions_html.cpp
     html/html_page.cpp
     html/narration_html.cpp

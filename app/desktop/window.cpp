@@ -500,7 +500,7 @@ void WaitForEvents(std::optional<Micros> timeout) {
 
 // Returns "talk.raft – Raftarium".
 std::string WindowTitleOf(const core::Workspace& workspace, const views::UiState& ui) {
-    if (ui.page == views::Page::kStart) return "Raftarium";
+    if (ui.screen == views::Screen::kStart) return "Raftarium";
     std::string name = views::WithoutFolder(workspace.watched_path());
     if (name.empty()) name = workspace.open_script().run->script().title.In(ui.language);
     if (name.empty()) name = _("Sandbox").In(ui.language);
@@ -531,7 +531,7 @@ class ScriptReloader {
     // A reload would take the place of whatever is being loaded, and change what a dialog or a tool
     // is about.
     [[nodiscard]] bool CanReloadNow() const {
-        return workspace_.pending_jobs() == nullptr && ui_.page == views::Page::kRun &&
+        return workspace_.pending_jobs() == nullptr && ui_.screen == views::Screen::kRun &&
                (ui_.dialogs.empty() || ui_.top_dialog() == views::Dialog::kAllSlides);
     }
 
@@ -658,7 +658,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!workspace.ok()) return fail(workspace.error());
 
     // Show the start page unless a file was given.
-    if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Page::kStart);
+    if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Screen::kStart);
     if (options.start.link) core::ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);

@@ -64,7 +64,7 @@ struct Dispatcher {
         if ((std::holds_alternative<views::ResumeRun>(intent) ||
              std::holds_alternative<views::OpenSandbox>(intent)) &&
             FollowOpenRuns(workspace, ui))
-            ui.Open(views::Page::kRun);
+            ui.Open(views::Screen::kRun);
     }
     void operator()(const views::AnalysisIntent& intent) const {
         workspace.analyses().Apply(intent);

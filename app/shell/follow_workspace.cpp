@@ -22,7 +22,7 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
     const Document& document = workspace.saved_run().document();
     // The start page has its own message for this.
     if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
-        !IsCoursePage(ui.page)) {
+        !IsCourseScreen(ui.screen)) {
         const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
         ui.toast_text =
             raft::FormatText(
@@ -36,7 +36,7 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
 
 struct ShownNotice {
     raft::LocalizedText text{};
-    views::Page page{};
+    views::Screen screen{};
     raft::sim::Micros age = 0;
 };
 
@@ -78,10 +78,10 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
     const bool is_presented = OpensInPresentMode(script);
     ui.shows_title_slide = is_presented && !ui.is_screenshot;
     if (ui.bare_layout) return;
-    if (is_presented && ui.page == views::Page::kRun) ui.in_present_mode = true;
+    if (is_presented && ui.screen == views::Screen::kRun) ui.in_present_mode = true;
     // Below a tool, as after a reload of the web app, the presentation waits for the return.
     for (views::Origin& origin : ui.origins) {
-        if (is_presented && origin.run_id == ui.run_id && origin.page == views::Page::kRun)
+        if (is_presented && origin.run_id == ui.run_id && origin.screen == views::Screen::kRun)
             origin.in_present_mode = true;
     }
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
@@ -126,12 +126,12 @@ void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elap
     if (!notice.may_contain_path || notice.is_outdated) {
         shown = {};
     } else if (shown.text != notice.text) {
-        shown = {notice.text, ui.page};
+        shown = {notice.text, ui.screen};
     } else {
         if (ui.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
             notice.tone != raft::explain::Tone::kBad)
             shown.age += elapsed;
-        if (shown.page != ui.page || shown.age > kShownTime) document.MarkNoticeOutdated();
+        if (shown.screen != ui.screen || shown.age > kShownTime) document.MarkNoticeOutdated();
     }
 }
 

@@ -8,7 +8,7 @@ namespace app::shell {
 // Brings `ui` up to date with the run on screen, and records the student's progress.
 void FollowWorkspace(Workspace& workspace, views::UiState& ui);
 
-// Ends the toast about a file when the user leaves its page. In Present mode, where it covers the
+// Ends the toast about a file when the user leaves its screen. In Present mode, where it covers the
 // slide, it also ends once it has been read, unless it reports a failure.
 void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed);
 

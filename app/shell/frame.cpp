@@ -22,7 +22,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     const auto& lines = workspace.saved_run().script().script.lines;
     const bool opens_table = ui.preferences_script_id < workspace.script_id() && !lines.empty() &&
                              lines.back().command.Is<raft::sim::AskReconstruct>();
-    const bool is_covered = ui.page != views::Page::kRun || ui.is_screen_blank;
+    const bool is_covered = ui.screen != views::Screen::kRun || ui.is_screen_blank;
     Run& visible = workspace.run();
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();

@@ -173,9 +173,9 @@ void MainLoop::QueueDroppedFile(std::string path) {
 }
 
 bool MainLoop::is_animating() const {
-    // Time is paused while a full-screen page is open.
+    // Time is paused while another screen covers the run.
     const bool is_playing =
-        workspace_.run().playing() && ui_.page == views::Page::kRun && !ui_.is_screen_blank;
+        workspace_.run().playing() && ui_.screen == views::Screen::kRun && !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || workspace_.run().document().is_stepping() ||
            ui_.needs_another_frame || zoom_.is_animating() || ui_.export_progress;
 }
@@ -199,7 +199,7 @@ std::optional<double> MainLoop::seconds_until_frame() const {
 
 void MainLoop::NoteLastShown() {
     // The run behind the start page may be one that the user has never seen.
-    if (ui_.page == views::Page::kRun && workspace_.pending_jobs() == nullptr &&
+    if (ui_.screen == views::Screen::kRun && workspace_.pending_jobs() == nullptr &&
         !workspace_.load_failure())
         ui_.last_shown = LastShownOf(workspace_);
 }
@@ -230,7 +230,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (workspace_.quit_requested()) return;
     if (!dropped_paths_.empty()) {
-        ui_.Open(views::Page::kRun);
+        ui_.Open(views::Screen::kRun);
         workspace_.OpenDropped(std::exchange(dropped_paths_, {}), ui_.progress);
     }
     if (const Surface surface = begin_frame_(); surface.size.x > 0 && surface.size.y > 0) {

@@ -14,7 +14,7 @@
 #include "raft/explain/events/translator.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/actions/actions.h"
-#include "render/pages/pages.h"
+#include "render/tools/tools.h"
 
 namespace app::shell {
 
@@ -37,9 +37,9 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
     return copy;
 }
 
-// While the lecturer uses any other page, the class sees the run behind it.
-bool IsPageProjected(views::UiState& ui) {
-    return ui.page == views::Page::kRun || views::ShowsLargeAnswer(ui);
+// While the lecturer uses any other screen, the class sees the run behind it.
+bool IsScreenProjected(views::UiState& ui) {
+    return ui.screen == views::Screen::kRun || views::ShowsLargeAnswer(ui);
 }
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If
@@ -84,8 +84,8 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.script_view_state =
         is_same_document ? std::move(own.script_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
-    if (!IsPageProjected(lecturer_ui)) ui_.page = views::Page::kRun;
-    views::CopyRulesPageState(lecturer_ui, ui_);
+    if (!IsScreenProjected(lecturer_ui)) ui_.screen = views::Screen::kRun;
+    views::CopyRulesScreenState(lecturer_ui, ui_);
     std::erase_if(ui_.dialogs, [](views::Dialog open) { return open != views::Dialog::kQrCode; });
     ui_.picture.menu_target = ui_.picture.hovered_target = {};
     ui_.picture.menu_popup_opened = false;
@@ -110,7 +110,7 @@ bool RunPresenterFrame(Workspace& workspace, views::UiState& ui, const render::U
     display_size = window_size;
 
     const raft::course::Narration narration = workspace.saved_run().narration();
-    content.is_projected = IsPageProjected(ui);
+    content.is_projected = IsScreenProjected(ui);
     content.slide_count = narration.page_count;
     if (narration.page_count > 0 && !ui.shows_title_slide) {
         content.slide_number = views::SlideContentOf(narration, {}).number;

@@ -72,7 +72,7 @@ static void DeliverLink(core::Link link, LinkMedium medium, views::UiState& ui,
 
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
     auto link_result =
-        ui.page == views::Page::kExperiments
+        ui.screen == views::Screen::kExperiments
             ? Result<core::Link>(core::Link{.experiment_arguments = ui.experiment_arguments})
             : LinkToCurrentState(run);
     if (!link_result.ok()) {
@@ -80,9 +80,9 @@ void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
         return;
     }
     core::Link& link = link_result.value();
-    if (!HasLessonLayout(run.script().kind) && ui.page != views::Page::kExperiments)
+    if (!HasLessonLayout(run.script().kind) && ui.screen != views::Screen::kExperiments)
         link.main_view = ui.stage_view;
-    if (ui.page == views::Page::kExperiments)
+    if (ui.screen == views::Screen::kExperiments)
         return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
     // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.
     if (RecordsAnswers(run.script().kind) && !link.embedded_script.empty()) {

@@ -261,7 +261,7 @@ std::shared_ptr<core::DemoCluster>& DemoOf(views::UiState& ui) {
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
                                            raft::sim::Micros elapsed) {
     std::shared_ptr<core::DemoCluster>& demo = DemoOf(ui);
-    if (ui.page != views::Page::kStart) {
+    if (ui.screen != views::Screen::kStart) {
         demo.reset();
         return std::nullopt;
     }

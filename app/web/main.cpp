@@ -70,18 +70,18 @@ app::core::Workspace FirstWorkspace(const LaunchRequest& request, render::views:
 }
 
 using render::views::HtmlPage;
-using render::views::Page;
+using render::views::Screen;
 
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
         : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, ui)) {
         ui.link_base_url = request.base_url;
-        if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
+        if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Screen::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
         if (const auto link = app::core::ParseLink(request.link);
-            link.ok() && link.value().opened_page.value_or(Page::kRun) != Page::kRun)
-            ui.Open(Page::kStart);
+            link.ok() && link.value().opened_screen.value_or(Screen::kRun) != Screen::kRun)
+            ui.Open(Screen::kStart);
     }
     void Begin();
     [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
@@ -293,7 +293,7 @@ void WebApp::Begin() {
     const auto link = app::core::ParseLink(launch.link);
     const bool is_resumed = (workspace.run().script().is_resumed || workspace.load_failure()) &&
                             link.ok() &&
-                            link.value().opened_page.value_or(Page::kRun) == Page::kRun;
+                            link.value().opened_screen.value_or(Screen::kRun) == Screen::kRun;
     if (!launch.link.empty() && !is_resumed) OpenLink(launch.link, launch.Has("revisit"));
     app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
@@ -324,7 +324,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
         OpenLink(address, false);
     }
     workspace.FinishWork();
-    if (address.empty() && !resumes) ui.Open(Page::kStart);
+    if (address.empty() && !resumes) ui.Open(Screen::kStart);
     view_start = app::core::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
@@ -333,7 +333,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     if (link.ok()) app::core::ApplyLinkAppearance(view_link, ui);
     // A link has its own language and theme, which the reader may have changed since.
     (void)app::core::ApplySettings(state.value("settings", ""), ui);
-    if (state.value("start-open", false)) ui.Open(Page::kStart);
+    if (state.value("start-open", false)) ui.Open(Screen::kStart);
 }
 
 std::string WebApp::SuspendView() {
@@ -341,7 +341,7 @@ std::string WebApp::SuspendView() {
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
                     {"start-moves", view_start.move_count},
-                    {"start-open", IsCoursePage(ui.page)},
+                    {"start-open", IsCourseScreen(ui.screen)},
                     {"settings", app::core::SettingsText(ui)}};
     if (const auto link = LinkToCurrentState(workspace.saved_run()); link.ok())
         state["link"] = FormatLink(link.value());
@@ -487,11 +487,11 @@ EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int mod
     const ImGuiKey imgui_key = KeyOf(key, code);
     // Away from a presentation, F5 reloads the page as usual.
     if (imgui_key == ImGuiKey_F5 && !web_app->ui.in_present_mode &&
-        (web_app->ui.page != Page::kRun ||
+        (web_app->ui.screen != Screen::kRun ||
          web_app->workspace.saved_run().script().kind != raft::course::RunKind::kLecture))
         return false;
     // The state editor takes a pasted table and Ctrl+Enter even outside its fields.
-    if ((web_app->ui.page == Page::kStateEditor || web_app->ui.page == Page::kDiskEditor) &&
+    if ((web_app->ui.screen == Screen::kStateEditor || web_app->ui.screen == Screen::kDiskEditor) &&
         (imgui_key == ImGuiKey_V || imgui_key == ImGuiKey_Enter))
         return true;
     for (const render::views::ActionSpec& action : render::views::Actions()) {
@@ -523,24 +523,24 @@ EMSCRIPTEN_KEEPALIVE float caret(int component) {
 }
 
 static bool ShowsPopup() {
-    // A popup stays on the stack when its page is no longer drawn.
+    // A popup stays on the stack when its screen is no longer drawn.
     const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
     return !popups.empty() && popups.back().Window != nullptr && popups.back().Window->Active;
 }
 
 // The tools without an address that a reload opens again. The disk editor is not among them,
 // because it works on a moment of the run that is not saved.
-static constexpr Page kReopenedTools[] = {Page::kScenarios, Page::kModelChecker, Page::kExperiments,
-                                          Page::kStateEditor};
+static constexpr Screen kReopenedTools[] = {Screen::kScenarios, Screen::kModelChecker,
+                                            Screen::kExperiments, Screen::kStateEditor};
 // Returns a number for the one of them that is on screen, or 0.
 EMSCRIPTEN_KEEPALIVE int shown_tool() {
-    const Page page = web_app->ui.page;
-    return std::ranges::count(kReopenedTools, page) > 0 ? static_cast<int>(page) : 0;
+    const Screen screen = web_app->ui.screen;
+    return std::ranges::count(kReopenedTools, screen) > 0 ? static_cast<int>(screen) : 0;
 }
 // Opens the tool for which `shown_tool` has returned `number`, if any.
 EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
-    for (const Page page : kReopenedTools) {
-        if (static_cast<int>(page) == number) web_app->ui.Open(page);
+    for (const Screen screen : kReopenedTools) {
+        if (static_cast<int>(screen) == number) web_app->ui.Open(screen);
     }
 }
 
@@ -549,14 +549,15 @@ EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
     const render::views::UiState& ui = web_app->ui;
     const app::core::LessonPlayer& lesson = web_app->workspace.run().lesson();
-    const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().page == Page::kRules;
-    return ui.page > Page::kRules || !ui.dialogs.empty() || ShowsPopup() ||
-           (ui.page == Page::kRun && lesson.has_origin() && !is_run_of_rules);
+    const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().screen == Screen::kRules;
+    return ui.screen > Screen::kRules || !ui.dialogs.empty() || ShowsPopup() ||
+           (ui.screen == Screen::kRun && lesson.has_origin() && !is_run_of_rules);
 }
 // Whether what is on screen was opened on top of something else, to which Escape returns.
 EMSCRIPTEN_KEEPALIVE bool has_origin() {
-    const Page page = web_app->ui.page;
-    return page == Page::kRun ? web_app->workspace.origin() != nullptr : page != Page::kStart;
+    const Screen screen = web_app->ui.screen;
+    return screen == Screen::kRun ? web_app->workspace.origin() != nullptr
+                                  : screen != Screen::kStart;
 }
 // Closes the topmost of all these.
 EMSCRIPTEN_KEEPALIVE void close_top() {
@@ -577,7 +578,7 @@ EMSCRIPTEN_KEEPALIVE const char* address() {
 // Whether the screen still shows exactly what a link has opened.
 EMSCRIPTEN_KEEPALIVE bool is_as_linked() {
     return web_app->workspace.saved_run().is_unchanged_since_link() ||
-           web_app->ui.page == Page::kExperiments;
+           web_app->ui.screen == Screen::kExperiments;
 }
 
 // Whether the progress has changed since the last call of `merge_progress`.
@@ -734,7 +735,7 @@ EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
 // Takes a clicker's step. Returns false if the view has no further step in that direction.
 EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     web_app->ui.is_screen_blank = false;
-    if (web_app->ui.page != Page::kRun) return false;
+    if (web_app->ui.screen != Screen::kRun) return false;
     web_app->ui.toast_text.clear();
     web_app->ui.picture.selected_target = {};
     // Discard the time since the last frame, which would cut the animation short.
@@ -745,12 +746,12 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
                         : app::core::ClickBack(web_app->workspace, web_app->view_start);
 }
 
-// Whether a text field, menu, dialog or page other than the start page is open, which needs the
+// Whether a text field, menu, dialog or screen other than the start page is open, which needs the
 // arrow keys, Space and Escape.
 EMSCRIPTEN_KEEPALIVE bool needs_keys() {
     const render::views::UiState& ui = web_app->ui;
     return ImGui::GetIO().WantTextInput || ui.picture.menu_popup_opened || ui.pointer_zoom > 1 ||
-           !ui.dialogs.empty() || (ui.page != Page::kRun && ui.page != Page::kStart);
+           !ui.dialogs.empty() || (ui.screen != Screen::kRun && ui.screen != Screen::kStart);
 }
 
 // Opens a file that JavaScript has written to the virtual file system.

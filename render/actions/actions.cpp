@@ -103,12 +103,12 @@ ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> ch
     return spec;
 }
 
-// Opens or closes a page.
-ActionSpec PageAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Page page,
-                      Action id) {
-    const auto is_on = [=](const UiState& ui) { return ui.page == page && ui.dialogs.empty(); };
+// Opens or closes a screen.
+ActionSpec ScreenAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Screen screen,
+                        Action id) {
+    const auto is_on = [=](const UiState& ui) { return ui.screen == screen && ui.dialogs.empty(); };
     const auto toggle = [=](const View& view) {
-        if (!is_on(view.ui)) return view.ui.Open(page);
+        if (!is_on(view.ui)) return view.ui.Open(screen);
         view.ui.CloseTop();
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
@@ -319,28 +319,28 @@ std::vector<ActionSpec> RecordingActions() {
 // ---- Tools ----
 
 std::vector<ActionSpec> ToolActions() {
-    ActionSpec rules = PageAction(
+    ActionSpec rules = ScreenAction(
         _("Change a rule"),
         _("All of Figure 2 on one page. Print it, or change a rule and find out what goes wrong."),
-        {}, Page::kRules, Action::kRules);
+        {}, Screen::kRules, Action::kRules);
     rules.handler = [toggle = rules.handler](const View& view) {
-        // The page keeps its changes, unless the cluster has its own.
+        // The screen keeps its changes, unless the cluster has its own.
         const raft::BugSet& bugs = view.cluster.options().node.bugs;
         if (!bugs.empty()) view.ui.changed_rules = bugs;
         toggle(view);
     };
     return {
         rules,
-        PageAction(_("State editor"),
-                   _("Type or paste a table of logs, to run it, draw it or get its answer key."),
-                   {}, Page::kStateEditor, Action::kStateEditor),
+        ScreenAction(_("State editor"),
+                     _("Type or paste a table of logs, to run it, draw it or get its answer key."),
+                     {}, Screen::kStateEditor, Action::kStateEditor),
         WithScope(ActionScope::kSandbox,
-                  PageAction(_("Model checker"),
-                             _("Search all runs within given bounds for a state or a violation."),
-                             {}, Page::kModelChecker, Action::kModelChecker)),
-        PageAction(_("Experiments"),
-                   _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
-                   Page::kExperiments, Action::kExperiments),
+                  ScreenAction(_("Model checker"),
+                               _("Search all runs within given bounds for a state or a violation."),
+                               {}, Screen::kModelChecker, Action::kModelChecker)),
+        ScreenAction(_("Experiments"),
+                     _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
+                     Screen::kExperiments, Action::kExperiments),
     };
 }
 
@@ -533,19 +533,19 @@ std::vector<ActionSpec> AppearanceActions() {
 // ---- Application ----
 
 void GoToSandbox(const View& view) {
-    view.ui.Open(Page::kRun);
+    view.ui.Open(Screen::kRun);
     view.PostIntent(OpenSandbox{});
 }
 
 void GoToCourse(const View& view) {
-    view.ui.Open(Page::kStart);
+    view.ui.Open(Screen::kStart);
 }
 
 std::vector<ActionSpec> ProgramActions() {
     ActionSpec legend = DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."),
                                      {}, Dialog::kLegend, Action::kLegend);
     legend.disabled_reason = [](const View& view) {
-        return Unless(view.ui.page == Page::kRun, _("Not available on this page."));
+        return Unless(view.ui.screen == Screen::kRun, _("Not available on this page."));
     };
     return {
         WithId(Action::kSandbox,
@@ -554,9 +554,9 @@ std::vector<ActionSpec> ProgramActions() {
                MakeAction(_("Course"), _("Open the start page with all lessons."), {}, GoToCourse)),
         WithId(Action::kScenarios,
                MakeAction(_("Scenarios"), _("Open a prepared scenario."), {},
-                          [](const View& view) { view.ui.Open(Page::kScenarios); })),
+                          [](const View& view) { view.ui.Open(Screen::kScenarios); })),
         MakeAction(_("Mock exam"), _("Answer one question on each topic, and get a score."), {},
-                   [](const View& view) { view.ui.Open(Page::kMockExam); }),
+                   [](const View& view) { view.ui.Open(Screen::kMockExam); }),
         DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
                      Action::kTools),
         DialogAction(_("Command palette"),
@@ -643,9 +643,10 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
     // The class would see whichever run was open last.
     const bool presents = spec.id == Action::kPresent || spec.id == Action::kStartPresenting ||
                           spec.id == Action::kPresenterView;
-    if (presents && IsCoursePage(view.ui.page)) return _("Open a lecture or the sandbox first.");
+    if (presents && IsCourseScreen(view.ui.screen))
+        return _("Open a lecture or the sandbox first.");
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
-        if (IsCoursePage(view.ui.page)) return _("Open the sandbox first.");
+        if (IsCourseScreen(view.ui.screen)) return _("Open the sandbox first.");
         if (!view.OnSlide()) return NotAvailableInLesson(view);
         if (spec.id != Action::kPresent && spec.id != Action::kSave &&
             spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
@@ -682,10 +683,10 @@ void Perform(const View& view, const ActionSpec& spec) {
     const MsgId reason = DisabledReason(view, spec);
     view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
-    // These groups act on the cluster or its panels, which a page would hide.
+    // These groups act on the cluster or its panels, which a screen would hide.
     if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
-        view.ui.page != Page::kRun)
-        view.ui.Open(Page::kRun);
+        view.ui.screen != Screen::kRun)
+        view.ui.Open(Screen::kRun);
     spec.handler(view);
 }
 
@@ -799,8 +800,8 @@ void HandleEscape(const View& view) {
     // The run behind a new user's start page is nothing that they have chosen.
     const bool has_own_run =
         view.ViewState<RunVisibility>().was_shown || view.app_state.was_resumed;
-    if (ui.page == Page::kStart && ui.dialogs.empty() && !has_own_run) return;
-    // A text field has used Escape, or `DrawScreen` has closed its page.
+    if (ui.screen == Screen::kStart && ui.dialogs.empty() && !has_own_run) return;
+    // A text field has used Escape, or `DrawScreen` has closed its screen.
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
     const Narration& narration = view.app_state.narration;
     const bool can_return = view.app_state.origin_kind.has_value();
@@ -850,7 +851,7 @@ bool IsJobActive(const View& view) {
 
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
-           view.ui.page != Page::kRun || !view.ui.dialogs.empty();
+           view.ui.screen != Screen::kRun || !view.ui.dialogs.empty();
 }
 
 // The slide number that is being typed. It counts while the toast still shows `prompt`.
@@ -950,7 +951,7 @@ static bool HandleNarrationKeys(const View& view) {
 }
 
 void HandleKeys(const View& view) {
-    if (view.ui.page == Page::kRun) view.ViewState<RunVisibility>().was_shown = true;
+    if (view.ui.screen == Screen::kRun) view.ViewState<RunVisibility>().was_shown = true;
     if (view.ui.top_dialog() == Dialog::kConfirmation) {
         if (EscapePressed()) view.ui.CloseTop();
         return;

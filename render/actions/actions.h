@@ -110,7 +110,7 @@ struct ActionSpec {
     std::function<bool(const UiState&)> is_on{};  // For toggles: the current state.
     Action id = Action::kOther;
     ActionGroup group = ActionGroup::kPlayback;
-    bool toggles_dialog = false;            // Toggles a dialog or a page.
+    bool toggles_dialog = false;            // Toggles a dialog or a screen.
     std::optional<ActionScope> scope = {};  // Defaults to the scope of its group.
 };
 
@@ -179,7 +179,7 @@ void RunTypedLine(const View& view, std::string_view line);
 
 // Returns whether a job is running, or has finished and its dialog is still open.
 [[nodiscard]] bool IsJobActive(const View& view);
-// Returns whether a dialog or a page covers the panels and blocks their shortcuts.
+// Returns whether a dialog or a screen covers the panels and blocks their shortcuts.
 [[nodiscard]] bool IsModalOpen(const View& view);
 
 // Handles this frame's keys: action shortcuts, digits that select a server, and Escape, which

@@ -150,7 +150,7 @@ void OutlineFocus(const View& view, const Rect& button) {
 
 // Marks the picked servers in the picture, and returns the one that has just been clicked there.
 std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& picked_servers) {
-    if (view.ui.page != Page::kRun || !Shows(view.ui, ViewById("ring"))) return std::nullopt;
+    if (view.ui.screen != Screen::kRun || !Shows(view.ui, ViewById("ring"))) return std::nullopt;
     const Theme& theme = view.theme;
     const RingLayout& ring = LastRingLayout(view.ui.script_view_state);
     const ImRect menu = ImGui::GetCurrentWindow()->Rect();

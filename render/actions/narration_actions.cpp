@@ -63,7 +63,7 @@ void AdvanceNarration(const View& view) {
     } else if (narration.chosen_bugs) {
         view.PostIntent(ShowRules{*narration.chosen_bugs});
     } else if (narration.next_lesson_id.empty()) {
-        view.ui.Open(Page::kStart);
+        view.ui.Open(Screen::kStart);
     } else {
         view.PostIntent(OpenScenario{narration.next_lesson_id});
     }
@@ -80,7 +80,7 @@ void LeavePresentMode(const View& view) {
     const LectureOrigin& origin = view.ViewState<LectureOrigin>();
     if (view.app_state.narration.kind == RunKind::kLecture &&
         origin.path_or_id == view.app_state.script_path_or_id)
-        view.ui.Open(origin.page);
+        view.ui.Open(origin.screen);
 }
 
 }  // namespace render::views

@@ -20,12 +20,12 @@ inline constexpr int kNoDigit = -1;
 // Closes the run on screen, and shows the one from which it was opened; see `ReturnLabel`.
 void ReturnToOrigin(const View& view);
 
-// The page from which a lecture was last opened or resumed.
+// The screen from which a lecture was last opened or resumed.
 struct LectureOrigin {
     std::string path_or_id{};
-    Page page = Page::kRun;
+    Screen screen = Screen::kRun;
 };
-// Ends Present mode. A lecture that was opened from a page returns there, and can be resumed.
+// Ends Present mode. A lecture that was opened from a screen returns there, and can be resumed.
 void LeavePresentMode(const View& view);
 
 }  // namespace render::views

@@ -54,13 +54,13 @@ bool DrawSlideContent(const View& view, const Rect& area, float min_scale = 0);
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area);
 
-// ---- Pages; `area` is the window below the top bar ----
+// ---- Screens; `area` is the window below the top bar ----
 
 void DrawStartPage(const View& view, const Rect& area);
 // Clears the start page's search, unless the user has opened a result and can return to it.
 void ForgetStartPageSearch(const View& view);
-void DrawMockExamPage(const View& view, const Rect& area);
-void DrawScenariosPage(const View& view, const Rect& area);
+void DrawMockExamScreen(const View& view, const Rect& area);
+void DrawScenariosScreen(const View& view, const Rect& area);
 
 // Draws the dialog that lists recent work.
 void DrawRecentWork(const View& view, Vec2 screen);

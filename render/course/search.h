@@ -39,7 +39,8 @@ struct SearchResult {
     // The line of its script (from 1) whose page matches, or 0 if the scenario matches as a whole.
     int script_line = 0;
     const ActionSpec* action = nullptr;  // Only for `kAction`.
-    // If set, the result opens the page of rules with exactly these changes, in place of `action`.
+    // If set, the result opens the screen of rules with exactly these changes, in place of
+    // `action`.
     std::optional<raft::BugSet> changed_rules{};
 
     // A whole lecture is no detour, so its slides should not all offer a way back.

@@ -200,7 +200,7 @@ void ExitSlides(const View& view) {
     if (IsReadOnPhone(view) && NeedsReturnButton(view)) return PressReturnButton(view);
     LeavePresentMode(view);
     // A phone has no use for the panels behind the slide.
-    if (IsReadOnPhone(view) && view.ui.page == Page::kRun) view.ui.Open(Page::kStart);
+    if (IsReadOnPhone(view) && view.ui.screen == Screen::kRun) view.ui.Open(Screen::kStart);
 }
 
 // Names the keys at the bottom of the title slide, because the later slides have no controls.

@@ -38,10 +38,10 @@ namespace {
 
 void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
-    if (!request.is_on_top) view.ViewState<LectureOrigin>() = {request.path, view.ui.page};
+    if (!request.is_on_top) view.ViewState<LectureOrigin>() = {request.path, view.ui.screen};
     // For a run on top, the page stays, so that it is the one to return to.
-    if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
-    view.ui.Open(request.is_on_top ? view.ui.page : Page::kRun);
+    if (view.ui.screen == Screen::kScenarios) view.ui.CloseTop();
+    view.ui.Open(request.is_on_top ? view.ui.screen : Screen::kRun);
 }
 
 // Returns whether a lesson was finished, or a scenario opened.
@@ -115,14 +115,14 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
     row.text = scenario.summary;
     row.is_current = scenario.id == view.app_state.script_path_or_id;
     // A lecture is no visit, and neither is a lesson that is begun from the start page.
-    const bool is_visit = view.ui.page == Page::kScenarios && !scenario.IsBuiltInLecture();
+    const bool is_visit = view.ui.screen == Screen::kScenarios && !scenario.IsBuiltInLecture();
     if (form.Row(row)) OpenAndClose(view, {.path = scenario.id, .is_on_top = is_visit});
 }
 
 // Opens the result's lesson or scenario, or starts typing its command in the palette.
 void OpenResult(const View& view, const SearchResult& result) {
     using Kind = SearchResult::Kind;
-    const bool is_visit = (result.kind != Kind::kLesson || view.ui.page == Page::kScenarios) &&
+    const bool is_visit = (result.kind != Kind::kLesson || view.ui.screen == Screen::kScenarios) &&
                           !result.is_whole_lecture();
     if (result.scenario != nullptr)
         OpenAndClose(view, {.path = result.scenario->id,
@@ -134,7 +134,7 @@ void OpenResult(const View& view, const SearchResult& result) {
         Perform(view, *result.action);
     }
     if (result.kind == Kind::kCommand) {
-        view.ui.Open(Page::kRun);
+        view.ui.Open(Screen::kRun);
         view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});
     }
 }
@@ -157,7 +157,7 @@ void DescribeResult(Form& form, const SearchResult& result) {
 // Adds the search field and its results. Returns false if there are no search terms.
 bool DescribeSearch(Form& form, std::string& query) {
     const View& view = form.view;
-    const bool lists_scenarios = view.ui.page == Page::kScenarios;
+    const bool lists_scenarios = view.ui.screen == Screen::kScenarios;
     form.NewLine();
     // Among the scenarios, typing searches at once, but an on-screen keyboard would cover them.
     form.Field(_("Search"), query,
@@ -345,7 +345,7 @@ void DescribeRecentItem(Form& form, const RecentItem& item) {
                    .id = std::to_string(item.autosave_id)}))
         return;
     view.PostIntent(ResumeRun{item.autosave_id});
-    view.ui.Open(Page::kRun);
+    view.ui.Open(Screen::kRun);
     view.ui.in_present_mode = false;
 }
 
@@ -406,7 +406,7 @@ void TakeCourseStep(const View& view) {
     if (step.lesson != nullptr && (view.app_state.script_path_or_id != step.lesson->id ||
                                    step.page > view.app_state.narration.page))
         view.PostIntent(OpenScenario{step.lesson->id});
-    view.ui.Open(Page::kRun);
+    view.ui.Open(Screen::kRun);
 }
 
 void DescribeTopic(Form& form, const Topic& topic) {
@@ -448,8 +448,8 @@ void DescribeIntroduction(Form& form) {
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
-        view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Page::kStart};
-        view.ui.Open(Page::kRun);
+        view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Screen::kStart};
+        view.ui.Open(Screen::kRun);
         // The panels would give the answer to a slide's question away.
         if (is_lecture && !app_state.narration.has_left_page()) view.ui.in_present_mode = true;
     }
@@ -475,7 +475,7 @@ void DescribePractice(Form& form) {
                          {{"right", exam.score.value_or(0)},
                           {"all", raft::course::ExamTopicsOn(MockExamLessons(view)).size()}});
     if (form.Row({.title = _("Mock exam"), .tag = score, .icon = Icon::kPlay}))
-        view.ui.Open(Page::kMockExam);
+        view.ui.Open(Screen::kMockExam);
     for (const Scenario& scenario : view.app_state.scenarios) {
         if (scenario.id == raft::course::kFinalLessonId) DescribeScenario(form, scenario);
     }
@@ -600,7 +600,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
 }  // namespace
 
 void ForgetStartPageSearch(const View& view) {
-    if (std::ranges::count(view.ui.origins, Page::kStart, &Origin::page) == 0)
+    if (std::ranges::count(view.ui.origins, Screen::kStart, &Origin::screen) == 0)
         view.ViewState<StartPage>().query.clear();
 }
 
@@ -632,7 +632,7 @@ void DrawRecentWork(const View& view, Vec2 /*screen*/) {
     ShowDialog(view, {"###recent-work", _("Recent work"), 528, 460}, DescribeRecentWork);
 }
 
-void DrawScenariosPage(const View& view, const Rect& area) {
+void DrawScenariosScreen(const View& view, const Rect& area) {
     struct Search {
         std::string query{};
     };

@@ -119,8 +119,8 @@ void DescribeOpenDialog(Form& form) {
     std::error_code error;
     const std::string path = browser.path(view);
     view.PostIntent(OpenScenario{files::is_regular_file(path, error) ? path : browser.typed_path});
-    if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
-    view.ui.Open(Page::kRun);
+    if (view.ui.screen == Screen::kScenarios) view.ui.CloseTop();
+    view.ui.Open(Screen::kRun);
 }
 
 // Asks for the folder and the name of a file to write. Returns true once they are confirmed.

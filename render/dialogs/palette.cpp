@@ -304,15 +304,15 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
         return;
     }
     UiState& ui = view.ui;
-    // The result must be visible. `Perform` leaves the course's pages where it needs to, and a tool
-    // or a scenario opens on top of the page.
-    const bool keeps_page =
+    // The result must be visible. `Perform` leaves the course's screens where it needs to, and a
+    // tool or a scenario opens on top of the screen.
+    const bool keeps_screen =
         row.action == nullptr
             ? row.intent->Is<ShowRules>() ||
                   (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top)
-            : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
+            : IsCourseScreen(ui.screen) || row.action->group == ActionGroup::kTools ||
                   row.action->group == ActionGroup::kAppearance;
-    ui.Open(keeps_page ? ui.page : Page::kRun);
+    ui.Open(keeps_screen ? ui.screen : Screen::kRun);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";
     if (const auto* command_text = row.intent->As<RunCommandText>()) text = command_text->text;

@@ -11,9 +11,9 @@
 #include "render/course/page_content.h"
 #include "render/course/scrubber.h"
 #include "render/dialogs/dialogs.h"
-#include "render/pages/pages.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
+#include "render/tools/tools.h"
 
 namespace render::views {
 
@@ -47,25 +47,25 @@ bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
 }
 
 HtmlLayout LayoutOfPage(const View& view) {
-    const Page page = view.ui.page;
-    if (page == Page::kStart) return HtmlLayout::kStart;
-    if (page == Page::kRun && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
-    if (page == Page::kRun)
+    const Screen screen = view.ui.screen;
+    if (screen == Screen::kStart) return HtmlLayout::kStart;
+    if (screen == Screen::kRun && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
+    if (screen == Screen::kRun)
         return view.InLesson() && !view.OnSlide() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
     // The other tools have pictures or a table that take the pointer and the keys.
-    const bool has_only_forms = page == Page::kMockExam || page == Page::kRules ||
-                                page == Page::kScenarios || page == Page::kModelChecker;
+    const bool has_only_forms = screen == Screen::kMockExam || screen == Screen::kRules ||
+                                screen == Screen::kScenarios || screen == Screen::kModelChecker;
     return has_only_forms ? HtmlLayout::kPage : HtmlLayout::kDrawn;
 }
 
 bool IsAdvancing(const View& view) {
-    return view.ui.page == Page::kRun &&
+    return view.ui.screen == Screen::kRun &&
            view.app_state.narration.state == Narration::State::kAnimating;
 }
 
 // Returns whether events happen that no page describes.
 bool ReportsEvents(const View& view) {
-    return view.ui.page == Page::kRun && !IsOwnRun(view) &&
+    return view.ui.screen == Screen::kRun && !IsOwnRun(view) &&
            (!view.InLesson() || view.StudentHasControl());
 }
 
@@ -127,8 +127,8 @@ void AnnounceEvents(const View& view) {
 // ---- Screens that are drawn ----
 
 std::string PageTitle(const View& view) {
-    if (view.ui.page == Page::kStart) return view.Say(_("See how Raft works"));
-    if (view.ui.page == Page::kScenarios) return view.Say(_("Scenarios"));
+    if (view.ui.screen == Screen::kStart) return view.Say(_("See how Raft works"));
+    if (view.ui.screen == Screen::kScenarios) return view.Say(_("Scenarios"));
     const std::string title = TopBarTitle(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;
 }
@@ -140,7 +140,7 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
-    if (ui.page != Page::kRun) return;
+    if (ui.screen != Screen::kRun) return;
     if (IsJobActive(view)) return WriteJobDialog(view, html);
     const Narration& narration = view.app_state.narration;
     if (!view.InLesson()) {
@@ -173,7 +173,7 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     constexpr float kIntervalSeconds = 0.5F;
     auto& state = view.ViewState<HtmlPageState>();
     state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
-    const bool shows_run = view.ui.page == Page::kRun;
+    const bool shows_run = view.ui.screen == Screen::kRun;
     // Nobody can read a table that changes in every frame.
     const float fraction = view.app_state.scrubber.fraction;
     const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
@@ -265,7 +265,7 @@ void WriteHtmlPage(const View& view) {
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);
     if (page.layout == HtmlLayout::kDrawn) WriteDrawnScreen(view, html);
     html.Markup(page.forms);
-    if (view.ui.page == Page::kRules) WriteRuleSheet(view, html);
+    if (view.ui.screen == Screen::kRules) WriteRuleSheet(view, html);
     if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
         view.ui.toast_text.clear();
     WriteToast(view, html);

@@ -44,7 +44,7 @@ namespace {
 // ---- The top bar ----
 
 bool ShowsLesson(const View& view) {
-    return view.ui.page == Page::kRun && view.InLesson();
+    return view.ui.screen == Screen::kRun && view.InLesson();
 }
 
 MsgId PlayLabel(const View& view) {
@@ -77,7 +77,7 @@ struct StatusPill {
     std::optional<raft::Property> property{};       // A click opens the evidence for this property,
     std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal,
     bool opens_options = false;                     // or the options,
-    bool opens_rules = false;                       // or the page of rules.
+    bool opens_rules = false;                       // or the screen of rules.
 };
 
 // A bug can make a server lead a term without an election, which the safety monitor does not
@@ -213,7 +213,7 @@ const ProtocolLabel& CurrentProtocolLabel(const View& view) {
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
     // In a lesson, they would give answers away.
-    const bool shows_run = view.ui.page == Page::kRun && !view.InLesson();
+    const bool shows_run = view.ui.screen == Screen::kRun && !view.InLesson();
     if (shows_run) pills.push_back(SafetyPill(view));
     if (!view.app_state.script_error.empty() && shows_run) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
@@ -248,24 +248,24 @@ std::vector<StatusPill> StatusPills(const View& view) {
     return pills;
 }
 
-// Returns the title of a tool or of the exam; empty for the other pages.
-MsgId ToolTitle(Page page) {
-    switch (page) {
-        case Page::kMockExam:
+// Returns the title of a tool or of the exam; empty for the other screens.
+MsgId ToolTitle(Screen screen) {
+    switch (screen) {
+        case Screen::kMockExam:
             return _("Mock exam");
-        case Page::kRules:
+        case Screen::kRules:
             return _("Change a rule");
-        case Page::kModelChecker:
+        case Screen::kModelChecker:
             return _("Model checker");
-        case Page::kExperiments:
+        case Screen::kExperiments:
             return _("Experiments");
-        case Page::kStateEditor:
+        case Screen::kStateEditor:
             return _("State editor");
-        case Page::kDiskEditor:
+        case Screen::kDiskEditor:
             return _("Edit persistent state");
-        case Page::kRun:
-        case Page::kStart:
-        case Page::kScenarios:
+        case Screen::kRun:
+        case Screen::kStart:
+        case Screen::kScenarios:
             break;
     }
     return {};
@@ -273,10 +273,10 @@ MsgId ToolTitle(Page page) {
 
 // Returns the tab to which the screen belongs.
 Action CurrentSection(const View& view) {
-    const Page page = view.ui.page;
+    const Screen screen = view.ui.screen;
     const RunKind kind = view.app_state.narration.kind;
-    if (page == Page::kScenarios) return Action::kScenarios;
-    if (page != Page::kRun) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
+    if (screen == Screen::kScenarios) return Action::kScenarios;
+    if (screen != Screen::kRun) return IsCourseScreen(screen) ? Action::kCourse : Action::kTools;
     if (kind == RunKind::kCounterexample) return Action::kTools;
     if (RecordsAnswers(kind) || kind == RunKind::kLecture) return Action::kCourse;
     return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
@@ -334,11 +334,11 @@ TopBarContent TopBarContentOf(const View& view) {
     if (ShowsLesson(view)) {
         bar.page = narration.is_scene ? narration.lesson_page : narration.page;
         bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
-    } else if (ui.page == Page::kRun) {
+    } else if (ui.screen == Screen::kRun) {
         bar.buttons = {{"###present", kPresent, kMedium}, {"###share", kShare, kWide}};
     }
     bar.buttons.push_back(
-        {"###language", kLanguage, ui.page == Page::kStart ? kAny : kMedium, language});
+        {"###language", kLanguage, ui.screen == Screen::kStart ? kAny : kMedium, language});
     bar.buttons.push_back({"###menu", kMenu});
     return bar;
 }
@@ -369,10 +369,10 @@ class TopBar {
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
-            if (view_.ui.page == Page::kRun) DrawPresenterControls(shows_navigation);
+            if (view_.ui.screen == Screen::kRun) DrawPresenterControls(shows_navigation);
         } else {
             DrawHome(view_.shows_controls &&
-                     (Has(BarWidth::kWide) || view_.ui.page == Page::kStart));
+                     (Has(BarWidth::kWide) || view_.ui.screen == Screen::kStart));
             for (const TopBarButton& tab : bar.tabs) DrawTab(tab);
             for (auto button = bar.buttons.rbegin(); button != bar.buttons.rend(); ++button) {
                 if (Has(button->needed_width)) DrawAtRight(*button);
@@ -679,7 +679,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
         const ActionSpec& spec = SpecOf(action);
         const bool needs_run = spec.group < ActionGroup::kAppearance ||
                                (action == kShare && view.ui.recording_state != Recording::kOn);
-        return (needs_run && view.ui.page != Page::kRun) || !DisabledReason(view, spec).empty();
+        return (needs_run && view.ui.screen != Screen::kRun) || !DisabledReason(view, spec).empty();
     };
     for (TopMenuGroup& group : groups) std::erase_if(group.actions, is_useless);
     std::erase_if(groups, [](const TopMenuGroup& group) { return group.actions.empty(); });
@@ -853,7 +853,7 @@ class PlaybackRow {
 
 std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
-    if (view.ui.page != Page::kRun) return view.Say(ToolTitle(view.ui.page));
+    if (view.ui.screen != Screen::kRun) return view.Say(ToolTitle(view.ui.screen));
     if (view.ui.bare_layout && !view.ui.bare_layout->title.empty())
         return view.ui.bare_layout->title;
     if (!narration.slide.title.empty()) {
@@ -894,7 +894,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
                  const std::function<void()>& write_extra) {
     TopBarContent bar = TopBarContentOf(view);
     // As in the drawn bar, a tool in Present mode has only its title and the way back.
-    if (view.ui.in_present_mode && bar.has_return_button && view.ui.page != Page::kRun) {
+    if (view.ui.in_present_mode && bar.has_return_button && view.ui.screen != Screen::kRun) {
         bar.tabs.clear();
         bar.buttons.clear();
     }
@@ -907,7 +907,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
         html.Button("return", view.Say(ReturnLabel(view)), {{"class", "primary"}}))
         PressReturnButton(view);
     // The start page has its heading below.
-    if (view.ui.page != Page::kStart)
+    if (view.ui.screen != Screen::kStart)
         html.Add("h1", heading, {{"tabindex", "-1"}, {"class", bar.title.empty() ? "spoken" : ""}});
     html.Open("div");
     if (bar.page_count > 0) {
@@ -933,7 +933,7 @@ void DrawSaveFailure(const View& view, Vec2 screen) {
     const TextStyle style{theme.panel_fill, theme.font_size.small, FontKind::kSemiBold,
                           Align::kCenter};
     const char* const text = view.Say(_("Not saved"));
-    // A flat tab at the upper edge fits above the heading of every page.
+    // A flat tab at the upper edge fits above the heading of every screen.
     const float half_width = canvas.MeasureText(text, style).x / 2 + theme.spacing.medium;
     const Rect tab{{screen.x / 2 - half_width, 0}, {screen.x / 2 + half_width, 1.2F * style.size}};
     canvas.FillRect({{tab.min.x, -tab.max.y}, tab.max}, theme.corner_radius, theme.alarm);

@@ -51,7 +51,7 @@ std::string ToastText(const View& view) {
                               !view.ui.IsOpen(Dialog::kExport) &&
                               (!has_caption || notice.may_contain_path);
     if (shows_notice) return view.translator.Say(notice.text);
-    return view.ui.page == Page::kRun ? view.translator.Say(view.app_state.file_mistake) : "";
+    return view.ui.screen == Screen::kRun ? view.translator.Say(view.app_state.file_mistake) : "";
 }
 
 void DrawToast(const View& view, const std::optional<Rect>& panel) {
@@ -68,7 +68,7 @@ void DrawToast(const View& view, const std::optional<Rect>& panel) {
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  area.width() - 4 * theme.spacing.large);
     // The only free place on a slide is the margin above its title, left of its controls.
-    const bool is_in_margin = view.OnSlide() && view.ui.page == Page::kRun;
+    const bool is_in_margin = view.OnSlide() && view.ui.screen == Screen::kRun;
     const float padding = style.size * (is_in_margin ? 0.12F : 0.5F);
     Vec2 half_size{0, style.size * static_cast<float>(lines.size()) / 2 + padding};
     for (const std::string_view line : lines)

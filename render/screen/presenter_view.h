@@ -26,7 +26,7 @@ struct PresenterLayout {
 [[nodiscard]] PresenterLayout LayOutPresenterView(Vec2 window);
 
 struct PresenterContent {
-    bool is_projected = true;          // The class sees the same page as the lecturer.
+    bool is_projected = true;          // The class sees the same screen as the lecturer.
     std::size_t slide_number = 0;      // 0 for the title slide.
     std::size_t slide_count = 0;       // 0 if the script has no slides.
     std::vector<std::string> notes{};  // Paragraphs.

@@ -15,7 +15,6 @@
 #include "render/course/large_text.h"
 #include "render/dialogs/dialogs.h"
 #include "render/html/html_page.h"
-#include "render/pages/pages.h"
 #include "render/panels/definitions.h"
 #include "render/panels/why_not_card.h"
 #include "render/picture/parts/annotations.h"
@@ -23,6 +22,7 @@
 #include "render/picture/picture.h"
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
+#include "render/tools/tools.h"
 
 namespace render::views {
 
@@ -452,40 +452,40 @@ void OpenRequestedDialog(const View& view) {
     view.ui.Open(*dialog);
 }
 
-DrawView PageFunctionOf(Page page) {
-    switch (page) {
-        case Page::kStart:
+DrawView ScreenFunctionOf(Screen screen) {
+    switch (screen) {
+        case Screen::kStart:
             return DrawStartPage;
-        case Page::kMockExam:
-            return DrawMockExamPage;
-        case Page::kRules:
-            return DrawRulesPage;
-        case Page::kScenarios:
-            return DrawScenariosPage;
-        case Page::kModelChecker:
-            return DrawModelCheckerPage;
-        case Page::kExperiments:
-            return DrawExperimentPage;
-        case Page::kStateEditor:
-        case Page::kDiskEditor:
+        case Screen::kMockExam:
+            return DrawMockExamScreen;
+        case Screen::kRules:
+            return DrawRulesScreen;
+        case Screen::kScenarios:
+            return DrawScenariosScreen;
+        case Screen::kModelChecker:
+            return DrawModelCheckerScreen;
+        case Screen::kExperiments:
+            return DrawExperimentScreen;
+        case Screen::kStateEditor:
+        case Screen::kDiskEditor:
             return DrawStateEditor;
-        case Page::kRun:
+        case Screen::kRun:
             break;
     }
     RAFT_CHECK(false);
 }
 
-// Draws any page but the run, below the top bar.
-void DrawPage(const View& view, Vec2 size) {
+// Draws any screen but the run, below the top bar.
+void DrawCoveringScreen(const View& view, Vec2 size) {
     UiState& ui = view.ui;
     // A text field would take Escape as a request to revert its text.
-    if (ui.page != Page::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
+    if (ui.screen != Screen::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
         EscapePressed()) {
         ui.CloseTop();
         ui.needs_another_frame = true;
         return;
     }
-    const DrawView draw = PageFunctionOf(ui.page);
+    const DrawView draw = ScreenFunctionOf(ui.screen);
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return draw(view, {{}, size});
     const float bar_height = TopBarHeight(size, view.theme.scale);
     DrawTopBar(view, {{}, {size.x, bar_height}});
@@ -505,7 +505,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
 // Returns the panel for the toast, if one that does not show the cluster has room for it.
 std::optional<Rect> ToastPanel(const View& view) {
     const UiState& ui = view.ui;
-    if (ui.page != Page::kRun || view.OnSlide() || ui.bare_layout) return std::nullopt;
+    if (ui.screen != Screen::kRun || view.OnSlide() || ui.bare_layout) return std::nullopt;
     if (view.InLesson()) {
         const auto layout = LayOutLargeText(view);
         return layout ? std::optional(layout->text) : std::nullopt;
@@ -523,9 +523,10 @@ void DrawDialogs(const View& view, Vec2 screen) {
 }
 
 // Returns the names that replace S1, S2 and so on. Long real names do not.
-std::vector<std::string> ServerNames(const AppState& app_state, Page page) {
-    // These pages draw clusters of their own.
-    if (IsCoursePage(page) || page == Page::kRules || page == Page::kExperiments) return {};
+std::vector<std::string> ServerNames(const AppState& app_state, Screen screen) {
+    // These screens draw clusters of their own.
+    if (IsCourseScreen(screen) || screen == Screen::kRules || screen == Screen::kExperiments)
+        return {};
     const raft::sim::Cluster& cluster = app_state.history.cluster();
     if (const auto* const names = cluster.short_names()) return *names;
     if (!cluster.real_names().empty()) return {};
@@ -538,9 +539,10 @@ void BeginInput(UiState& ui) {
     const ImGuiIO& io = ImGui::GetIO();
     if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
     if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
-    // The palette and the context menu have their own use for Tab, and these pages for the arrows.
-    const bool takes_arrows =
-        ui.page == Page::kMockExam || ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor;
+    // The palette and the context menu have their own use for Tab, and these screens for the
+    // arrows.
+    const bool takes_arrows = ui.screen == Screen::kMockExam || ui.screen == Screen::kStateEditor ||
+                              ui.screen == Screen::kDiskEditor;
     ui.keyboard_focus.BeginFrame(
         ui.top_dialog() != Dialog::kPalette && !ui.picture.menu_popup_opened,
         !takes_arrows || !ui.dialogs.empty());
@@ -602,7 +604,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         return intents;
     }
     // A copy, because drawing may replace the history's cluster.
-    const std::vector<std::string> names = ServerNames(app_state, ui.page);
+    const std::vector<std::string> names = ServerNames(app_state, ui.screen);
     View context{ui_context,
                  app_state.history.cluster(),
                  app_state,
@@ -621,7 +623,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     }
     OpenRequestedDialog(context);
     FollowWhyNot(context);
-    if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
+    if (IsCourseScreen(ui.screen) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
     // A page has no control that would show the caption again. An export has its own setting.
     if (context.ShowsPageText() && !ui.is_screenshot &&
@@ -635,12 +637,12 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     context.recording_canvas = context.ViewState<HtmlPage>().still_picture;
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
-    if (ui.page != Page::kStart) ForgetStartPageSearch(context);
+    if (ui.screen != Screen::kStart) ForgetStartPageSearch(context);
     // The start page's cluster has a menu of its own, which takes the keys even as it closes.
-    const bool is_in_demo_menu = ui.page == Page::kStart && ui.dialogs.empty() &&
+    const bool is_in_demo_menu = ui.screen == Screen::kStart && ui.dialogs.empty() &&
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
-    const bool shows_run = ui.page == Page::kRun;
-    shows_run ? DrawMenu(context) : DrawPage(context, size);
+    const bool shows_run = ui.screen == Screen::kRun;
+    shows_run ? DrawMenu(context) : DrawCoveringScreen(context, size);
     const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);
     if (!is_in_demo_menu) HandleKeys(context);

@@ -671,14 +671,14 @@ void DrawFormDialog(const View& view, const FormDialog& dialog, bool is_new,
     EndDialog();
 }
 
-void DrawPageForm(const View& view, const PageForm& page, bool is_new,
-                  const DescribeForm& describe) {
+void DrawScreenForm(const View& view, const ScreenForm& screen, bool is_new,
+                    const DescribeForm& describe) {
     const Theme& theme = view.theme;
-    float half_width = page.area.width() / 2 - theme.spacing.large;
-    if (page.width_max > 0) half_width = std::min(half_width, page.width_max * theme.scale / 2);
-    const float center = page.area.center().x;
-    ImGui::PushID(page.id);
-    DrawnForm(view, page.id, is_new, page.area, center - half_width, center + half_width,
+    float half_width = screen.area.width() / 2 - theme.spacing.large;
+    if (screen.width_max > 0) half_width = std::min(half_width, screen.width_max * theme.scale / 2);
+    const float center = screen.area.center().x;
+    ImGui::PushID(screen.id);
+    DrawnForm(view, screen.id, is_new, screen.area, center - half_width, center + half_width,
               theme.panel_fill)
         .Draw(describe);
     ImGui::PopID();

@@ -78,12 +78,12 @@ void ShowDialog(const View& view, const FormDialog& dialog, const DescribeForm& 
     (is_html ? WriteFormDialog : DrawFormDialog)(view, dialog, is_new, describe);
 }
 
-void ShowForm(const View& view, const PageForm& page, const DescribeForm& describe) {
-    const bool is_new = Appears(view, page.id);
+void ShowForm(const View& view, const ScreenForm& screen, const DescribeForm& describe) {
+    const bool is_new = Appears(view, screen.id);
     const bool is_drawn = HtmlLayoutOf(view) == HtmlLayout::kDrawn;
-    if (is_drawn) DrawPageForm(view, page, is_new, describe);
+    if (is_drawn) DrawScreenForm(view, screen, is_new, describe);
     if (view.ViewState<HtmlPage>().is_enabled && view.shows_controls)
-        WritePageForm(view, page, is_new && !is_drawn, describe);
+        WriteScreenForm(view, screen, is_new && !is_drawn, describe);
 }
 
 bool Form::AcceptsEdit(std::string_view before, std::string_view after) const {

@@ -1,4 +1,4 @@
-// Forms: a dialog or a page describes its content once, in immediate mode. The description is
+// Forms: a dialog or a screen describes its content once, in immediate mode. The description is
 // drawn with Dear ImGui, or written as HTML in the web app.
 //
 // Buttons, choices, pictures and fields of a given width follow each other on a line, which wraps.
@@ -250,13 +250,13 @@ struct FormDialog {
 // Shows the top dialog. Unless it is a question, it closes itself when the user asks for that.
 void ShowDialog(const View& view, const FormDialog& dialog, const DescribeForm& describe);
 
-struct PageForm {
+struct ScreenForm {
     const char* id = "";  // A word, which is also its class in app/web/page.css.
     Rect area{};          // In the current window. HTML has its own layout.
     float width_max = 0;  // Unless 0, the lines are centered, and no wider.
 };
 
-// Shows a page, or a part of one.
-void ShowForm(const View& view, const PageForm& page, const DescribeForm& describe);
+// Shows a screen, or a part of one.
+void ShowForm(const View& view, const ScreenForm& screen, const DescribeForm& describe);
 
 }  // namespace render::views

@@ -438,16 +438,17 @@ void WriteFormDialog(const View& view, const FormDialog& dialog, bool is_new,
     page.parts[HtmlPage::kDialog] = html.Take();
 }
 
-void WritePageForm(const View& view, const PageForm& page, bool is_new,
-                   const DescribeForm& describe) {
+void WriteScreenForm(const View& view, const ScreenForm& screen, bool is_new,
+                     const DescribeForm& describe) {
     auto& html_page = view.ViewState<HtmlPage>();
     HtmlWriter html(html_page.input);
-    html.Open("div", {{"class", std::string("form ") + page.id},
-                      {"data-id", page.id},
-                      {"style", page.width_max > 0 ? "--width:" + CssLength(page.width_max) : ""}});
-    Vec2 room{page.area.width() - 2 * view.theme.spacing.large, page.area.height()};
-    if (page.width_max > 0) room.x = std::min(room.x, page.width_max * view.theme.scale);
-    HtmlForm(view, html, page.id, is_new, room, html_page.layout != HtmlLayout::kDrawn)
+    html.Open("div",
+              {{"class", std::string("form ") + screen.id},
+               {"data-id", screen.id},
+               {"style", screen.width_max > 0 ? "--width:" + CssLength(screen.width_max) : ""}});
+    Vec2 room{screen.area.width() - 2 * view.theme.spacing.large, screen.area.height()};
+    if (screen.width_max > 0) room.x = std::min(room.x, screen.width_max * view.theme.scale);
+    HtmlForm(view, html, screen.id, is_new, room, html_page.layout != HtmlLayout::kDrawn)
         .Write(describe);
     html.Close();
     html_page.forms += html.Take();

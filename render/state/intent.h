@@ -285,7 +285,7 @@ struct OpenModelChecker {
     bool operator==(const OpenModelChecker&) const = default;
 };
 
-// Opens the experiments page.
+// Opens the experiments screen.
 struct ShowExperiment {
     std::string arguments{};  // Arguments of `experiment`, such as "failover loss 5%".
 
@@ -302,7 +302,7 @@ struct EditDisk {
 // Opens the state editor on the state of the cluster, and searches for its history.
 struct ReconstructCluster {};
 
-// Opens the page of rules.
+// Opens the screen of rules.
 struct ShowRules {
     raft::BugSet changed_rules{};
 
@@ -320,7 +320,7 @@ using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, ShowLege
                               Explain, OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
                               ReconstructCluster, ToggleTheme>;
 
-// ---- Intents for the app itself: exports and two pages (app/shell/dispatch.cpp) ----
+// ---- Intents for the app itself: exports and two screens (app/shell/dispatch.cpp) ----
 
 // Saves the run with all its branches as a script at `path`. A notice reports the result.
 struct SaveScript {
@@ -390,7 +390,7 @@ struct SaveExportScript {
 
     bool operator==(const SaveExportScript&) const = default;
 };
-// Prints the page of rules. Where the app cannot print, it saves `html` as a file.
+// Prints the screen of rules. Where the app cannot print, it saves `html` as a file.
 struct PrintSheet {
     std::string html{};
 

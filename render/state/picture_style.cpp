@@ -74,7 +74,8 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
     // Where the logs are a tab, the cluster must not change with the tab.
     const bool has_logs_tab = ui.layout.is_compact && ui.side_panels_open && !ui.bare_layout;
-    const bool has_logs = ui.page == Page::kRun && (Shows(ui, ViewById("logs")) || has_logs_tab);
+    const bool has_logs =
+        ui.screen == Screen::kRun && (Shows(ui, ViewById("logs")) || has_logs_tab);
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
     // A phone's logs have room for the tally of only one server, and only if all rows still fit.
     const auto counts = [](const raft::sim::Server& server) {

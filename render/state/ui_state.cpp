@@ -1,4 +1,4 @@
-// Opens and closes pages and dialogs, and applies the intents that change only UI state.
+// Opens and closes screens and dialogs, and applies the intents that change only UI state.
 #include "render/state/ui_state.h"
 
 #include <algorithm>
@@ -8,31 +8,31 @@
 
 namespace render::views {
 
-void UiState::Open(Page new_page) {
+void UiState::Open(Screen new_screen) {
     dialogs.clear();
-    if (new_page == page) return;
-    const bool is_tool = new_page != Page::kRun && new_page != Page::kStart;
+    if (new_screen == screen) return;
+    const bool is_tool = new_screen != Screen::kRun && new_screen != Screen::kStart;
     // A tool that is already open below this one is not opened twice.
     const auto first_closed = std::ranges::find_if(origins, [&](const Origin& origin) {
-        return origin.run_id == run_id && (!is_tool || origin.page == new_page);
+        return origin.run_id == run_id && (!is_tool || origin.screen == new_screen);
     });
     if (is_tool && first_closed == origins.end()) {
         PushOrigin();
     } else {
         origins.erase(first_closed, origins.end());
     }
-    page = new_page;
+    screen = new_screen;
 }
 
 void UiState::PushOrigin() {
-    origins.push_back({run_id, page, theme, stage_view, dock_view, in_present_mode,
+    origins.push_back({run_id, screen, theme, stage_view, dock_view, in_present_mode,
                        shows_title_slide, shows_all_panels});
 }
 
 bool UiState::PopOrigin() {
     if (origins.empty() || origins.back().run_id != run_id) return false;
     const Origin& origin = origins.back();
-    page = origin.page;
+    screen = origin.screen;
     // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
     if (origin.in_present_mode) theme = origin.theme;
     stage_view = origin.stage_view;
@@ -58,8 +58,8 @@ bool UiState::CloseTop() {
         dialogs.pop_back();
         return true;
     }
-    if (page == Page::kRun) return false;
-    if (!PopOrigin()) page = Page::kRun;
+    if (screen == Screen::kRun) return false;
+    if (!PopOrigin()) screen = Screen::kRun;
     return true;
 }
 
@@ -136,24 +136,24 @@ struct UiIntentHandler {
         ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
-        ui.Open(Page::kModelChecker);
+        ui.Open(Screen::kModelChecker);
         ui.model_checker_query = open.query_text;
     }
     void operator()(ReconstructCluster /*intent*/) const {
-        ui.Open(Page::kStateEditor);
+        ui.Open(Screen::kStateEditor);
         ui.reconstructs_cluster = true;
     }
     void operator()(const ShowExperiment& show) const {
         ui.experiment_arguments = show.arguments;
-        ui.Open(Page::kExperiments);
+        ui.Open(Screen::kExperiments);
     }
     void operator()(const ShowRules& show) const {
         ui.changed_rules = show.changed_rules;
-        ui.Open(Page::kRules);
+        ui.Open(Screen::kRules);
     }
     void operator()(const EditDisk& edit) const {
         ui.edited_disk_slot = edit.server_slot;
-        ui.Open(Page::kDiskEditor);
+        ui.Open(Screen::kDiskEditor);
     }
     void operator()(ToggleTheme /*intent*/) const {
         ui.theme = static_cast<ThemeKind>((static_cast<int>(ui.theme) + 1) % 3);

@@ -1,4 +1,4 @@
-// UI state: theme, panels, page and dialogs, selection and partly typed text.
+// UI state: theme, panels, screen and dialogs, selection and partly typed text.
 // Views change hover, menus and scrolling directly; selection,
 // theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
@@ -34,10 +34,10 @@ enum class Arrangement : std::uint8_t {
     kCustom  // Dragged by the user; see `UiState::custom_server_positions`.
 };
 
-// ---- Pages and dialogs ----
+// ---- Screens and dialogs ----
 
-// What fills the window. Every page but `kRun` hides the run, whose time then stands still.
-enum class Page : std::uint8_t {
+// What fills the window. Every screen but `kRun` hides the run, whose time then stands still.
+enum class Screen : std::uint8_t {
     kRun,  // The sandbox, a scenario or a lesson.
     kStart,
     kMockExam,
@@ -49,12 +49,13 @@ enum class Page : std::uint8_t {
     kDiskEditor  // The state editor, showing the disks of the run's cluster.
 };
 
-// Returns whether `page` is the start page or the mock exam, which have nothing to do with the run.
-[[nodiscard]] constexpr bool IsCoursePage(Page page) {
-    return page == Page::kStart || page == Page::kMockExam;
+// Returns whether `screen` is the start page or the mock exam, which have nothing to do with the
+// run.
+[[nodiscard]] constexpr bool IsCourseScreen(Screen screen) {
+    return screen == Screen::kStart || screen == Screen::kMockExam;
 }
 
-// A window or menu above the page. The dialogs of a running job and of a damaged file are not
+// A window or menu above the screen. The dialogs of a running job and of a damaged file are not
 // listed: they follow `AppState`, and cover all others.
 enum class Dialog : std::uint8_t {
     kPalette,
@@ -101,10 +102,10 @@ struct Definition {
     Rect anchor{};
 };
 
-// What the window showed when a tool's page or another run was opened on top of it.
+// What the window showed when a tool's screen or another run was opened on top of it.
 struct Origin {
     std::size_t run_id = 0;
-    Page page = Page::kRun;
+    Screen screen = Screen::kRun;
     // These are as in `UiState`.
     ThemeKind theme{};
     ViewKind stage_view{};
@@ -139,14 +140,14 @@ constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
-    // Shows a page, and closes all dialogs. A tool or the exam goes on top of the current page, so
-    // that `CloseTop` returns there. The run and the start page close all tools.
-    void Open(Page new_page);
+    // Shows a screen, and closes all dialogs. A tool or the exam goes on top of the current screen,
+    // so that `CloseTop` returns there. The run and the start page close all tools.
+    void Open(Screen new_screen);
     // Puts `dialog` on top. If it is already open, it moves there.
     void Open(Dialog dialog);
     // Does nothing if `dialog` is not open.
     void Close(Dialog dialog);
-    // Closes the top dialog or, if there is none, the page. Returns false if neither was open.
+    // Closes the top dialog or, if there is none, the screen. Returns false if neither was open.
     bool CloseTop();
     // Adds what the window shows to `origins`.
     void PushOrigin();
@@ -202,15 +203,16 @@ struct UiState {
 
     // ---- Not persisted ----
 
-    Page page = Page::kRun;
-    std::size_t run_id = 0;         // Of the run on screen, or below the page. Set by the app.
+    Screen screen = Screen::kRun;
+    std::size_t run_id = 0;         // Of the run on screen, or below the screen. Set by the app.
     std::vector<Origin> origins{};  // Where Escape returns to, the nearest last.
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
     std::vector<Dialog> dialogs{};
     // An action asks for this dialog. `DrawScreen` fills in its fields and opens it.
     std::optional<Dialog> requested_dialog{};
 
-    // What the pages and dialogs show. Each has a meaning only while its page or dialog is open.
+    // What the screens and dialogs show. Each has a meaning only while its screen or dialog is
+    // open.
     Slot edited_disk_slot = 0;  // The server at which the disk editor begins.
     raft::Property evidence_property{};
     QrCode qr_code{};
@@ -272,7 +274,7 @@ struct UiState {
     std::string experiment_arguments =
         "failover";  // The arguments of the `experiment` command shown.
 
-    raft::BugSet changed_rules{};  // On the page of rules.
+    raft::BugSet changed_rules{};  // On the screen of rules.
 
     bool show_state_machines = false;    // An export asks for the state machines.
     bool show_disks = false;             // Draw each server's disk and memory beside it.

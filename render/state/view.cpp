@@ -145,26 +145,26 @@ Rect AreaBesideCluster(const View& view) {
 
 MsgId ReturnLabel(const View& view) {
     const Narration& narration = view.app_state.narration;
-    const bool leaves_run = view.ui.page == Page::kRun;
+    const bool leaves_run = view.ui.screen == Screen::kRun;
     const std::vector<Origin>& origins = view.ui.origins;
-    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Page::kRun
-                                                                         : origins.back().page) {
-        case Page::kStart:
+    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Screen::kRun
+                                                                         : origins.back().screen) {
+        case Screen::kStart:
             return _("Back to the start page");
-        case Page::kMockExam:
+        case Screen::kMockExam:
             return _("Back to the exam");
-        case Page::kRules:
+        case Screen::kRules:
             return _("Back to the rules");
-        case Page::kExperiments:
+        case Screen::kExperiments:
             return _("Back to the experiment");
-        case Page::kStateEditor:
-        case Page::kDiskEditor:
+        case Screen::kStateEditor:
+        case Screen::kDiskEditor:
             return _("Back to the editor");
-        case Page::kModelChecker:
+        case Screen::kModelChecker:
             return _("Back to the model checker");
-        case Page::kScenarios:
+        case Screen::kScenarios:
             return _("Back to the scenarios");
-        case Page::kRun:
+        case Screen::kRun:
             break;
     }
     // A tool that was opened from a side run returns to that, and not yet to its page.
@@ -185,14 +185,15 @@ MsgId ReturnLabel(const View& view) {
 
 bool NeedsReturnButton(const View& view) {
     const AppState& app_state = view.app_state;
-    const Page page = view.ui.page;
-    if (!view.shows_controls || page == Page::kStart || page == Page::kScenarios) return false;
-    return page != Page::kRun || (app_state.origin_kind && !app_state.narration.in_side_run &&
-                                  !app_state.narration.is_scene);
+    const Screen screen = view.ui.screen;
+    if (!view.shows_controls || screen == Screen::kStart || screen == Screen::kScenarios)
+        return false;
+    return screen != Screen::kRun || (app_state.origin_kind && !app_state.narration.in_side_run &&
+                                      !app_state.narration.is_scene);
 }
 
 void PressReturnButton(const View& view) {
-    if (view.ui.page == Page::kRun) return view.PostIntent(Return{});
+    if (view.ui.screen == Screen::kRun) return view.PostIntent(Return{});
     view.ui.dialogs.clear();
     view.ui.CloseTop();
 }

@@ -92,7 +92,7 @@ struct TextColumn {
     }
 };
 
-// ---- Dialogs and pages ----
+// ---- Dialogs and screens ----
 
 struct DialogStyle {
     enum class Kind : std::uint8_t {
@@ -131,7 +131,7 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
 // or below it on a phone.
 [[nodiscard]] Rect AreaBesideCluster(const View& view);
 
-// Returns the name of the button that leaves the page or the run on screen, such as "Back to the
+// Returns the name of the button that leaves the screen or its run, such as "Back to the
 // slide".
 [[nodiscard]] MsgId ReturnLabel(const View& view);
 // Returns whether a tool or the exam is on screen, or a run that was opened from another one. Side

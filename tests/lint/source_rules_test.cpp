@@ -98,7 +98,7 @@ constexpr std::string_view kLayers[] = {
     "render/widgets", "render/state",
     "render/picture/picture.h render/picture/parts", "render/picture/ring", "render/picture/logs",
     "render/picture/timelines", "render/picture/details",
-    "render/actions", "render/panels", "render/course", "render/dialogs", "render/pages",
+    "render/actions", "render/panels", "render/course", "render/dialogs", "render/tools",
     "render/html", "render/screen",
     "app/os",
     "app/core/scripts", "app/core/storage", "app/core/runs", "app/core/workspace",

@@ -65,7 +65,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         return [kind](core::Workspace&, UiState& ui) { ui.Open(kind); };
     };
     add("start", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kStart); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kStart); });
     add("palette", "first-election", dialog(views::Dialog::kPalette));
     add("actions", "first-election", dialog(views::Dialog::kMainMenu));
     add("open", "first-election", dialog(views::Dialog::kOpen));
@@ -74,7 +74,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("legend", "leader-crash", dialog(views::Dialog::kLegend));
     add("scenarios", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kScenarios); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kScenarios); });
     add("branches", "leader-crash", [](core::Workspace& workspace, UiState& ui) {
         Do(workspace, "bookmark \"the crash\"");
         Do(workspace, "goto start");
@@ -111,10 +111,10 @@ void AddTools(std::vector<GalleryPage>& pages) {
     add("model-checker", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "timeout S1", "run 200ms", "put x 1", "run 200ms"})
             Do(workspace, line);
-        ui.Open(views::Page::kModelChecker);
+        ui.Open(views::Screen::kModelChecker);
     });
     add("editor", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Page::kStateEditor); });
+        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kStateEditor); });
     add("editor-unreachable", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "given S1 term 3 log [1 2]",
                                  "given S2 term 3 log [1 2]", "given S3 term 3 log [1 3]"})
@@ -128,7 +128,7 @@ void AddTools(std::vector<GalleryPage>& pages) {
               "given S2 term 3 first 10 log [1:add _ 3] commit 10",
               "given S3 term 3 first 10 log [1:add 3 2]"})
             Do(workspace, line);
-        ui.Open(views::Page::kStateEditor);
+        ui.Open(views::Screen::kStateEditor);
     });
 }
 
@@ -136,7 +136,7 @@ void AddRevision(std::vector<GalleryPage>& pages) {
     static const raft::course::MockExam kExam = raft::course::MakeMockExam(1, {});
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
         pages.push_back({name, "first-election", 0, [=](core::Workspace&, UiState& ui) {
-                             ui.Open(views::Page::kMockExam);
+                             ui.Open(views::Screen::kMockExam);
                              ui.mock_exam = kExam;
                              for (auto& selection : ui.mock_exam.selected_choices)
                                  selection[0] = true;
@@ -204,7 +204,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     });
     add("rules", "leader-crash", 0, [](core::Workspace&, UiState& ui) {
         ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
-        ui.Open(views::Page::kRules);
+        ui.Open(views::Screen::kRules);
     });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
     add("unsaved", "bug-count-old-terms", 0, [](core::Workspace& workspace, UiState&) {

@@ -303,14 +303,14 @@ TEST_CASE("keyboard and touch: from the start page to a lesson, and back from th
     for (const Device device : {Device::kKeys, Device::kTouch}) {
         Student student(device, "lesson-04-log-replication");
         student.Use("###home");
-        REQUIRE(student.ui.page == views::Page::kStart);
+        REQUIRE(student.ui.screen == views::Screen::kStart);
         student.Use("###lesson");
-        CHECK(student.ui.page == views::Page::kRun);
+        CHECK(student.ui.screen == views::Screen::kRun);
         CHECK(student.now().page == 1);
-        student.ui.Open(views::Page::kMockExam);
+        student.ui.Open(views::Screen::kMockExam);
         student.Look();
         student.Use("###return");
-        CHECK_FALSE(student.ui.page == views::Page::kMockExam);
+        CHECK_FALSE(student.ui.screen == views::Screen::kMockExam);
     }
 }
 

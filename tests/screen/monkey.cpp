@@ -424,7 +424,7 @@ void Trial::ReadToEnd() {
 std::string Trial::InTheWay() const {
     const std::pair<bool, const char*> all[] = {
         {!ui_.dialogs.empty(), "a dialog"},
-        {ui_.page != views::Page::kRun, "a page"},
+        {ui_.screen != views::Screen::kRun, "a page"},
         {ui_.in_present_mode, "present mode"},
         {ui_.is_screen_blank, "the blank screen"},
         {ui_.pointer_zoom > 1, "the zoom"},

@@ -27,7 +27,7 @@ namespace app::places_test {
 namespace {
 
 using raft::course::RunKind;
-using views::Page;
+using views::Screen;
 using State = raft::course::Narration::State;
 
 // The program with its autosave folder, in an empty current directory.
@@ -118,7 +118,7 @@ std::string ContentOf(const core::Run& run) {
 }
 
 std::string LookOf(const views::UiState& ui) {
-    return "page " + std::to_string(static_cast<int>(ui.page)) +
+    return "page " + std::to_string(static_cast<int>(ui.screen)) +
            (ui.in_present_mode ? ", presented in theme " + std::string(NameOf(ui.theme)) : "") +
            (ui.shows_title_slide ? ", title slide" : "");
 }
@@ -150,7 +150,7 @@ class Wanderer {
         const Place expected = origins_.back();
         origins_.pop_back();
         // Escape first leaves a Present mode that the origin did not have.
-        if (ui_.page == Page::kRun && ui_.in_present_mode && !expected.is_presented) {
+        if (ui_.screen == Screen::kRun && ui_.in_present_mode && !expected.is_presented) {
             for (int i = 0; i < 2; ++i) program_.Press(ImGuiKey_Escape);
         }
         program_.Press(ImGuiKey_Escape);
@@ -165,17 +165,17 @@ class Wanderer {
     struct Place {
         std::string text{};
         std::size_t run_id = 0;
-        Page page{};
+        Screen page{};
         bool is_presented = false;
     };
 
     [[nodiscard]] Place Here() {
         return {ContentOf(program_.run()) + "; " + LookOf(ui_), program_.run().document().id(),
-                ui_.page, ui_.in_present_mode};
+                ui_.screen, ui_.in_present_mode};
     }
     // Call after a step that may have opened something on top of `before`.
     void Follow(const Place& before) {
-        if (Here().run_id != before.run_id || ui_.page != before.page) origins_.push_back(before);
+        if (Here().run_id != before.run_id || ui_.screen != before.page) origins_.push_back(before);
     }
 
     void LookUp() {
@@ -191,9 +191,9 @@ class Wanderer {
 
     void OpenTool() {
         const Place before = Here();
-        if (ui_.page == Page::kRules) {
+        if (ui_.screen == Screen::kRules) {
             program_.PlayCounterexample();
-        } else if (ui_.page == Page::kRun) {
+        } else if (ui_.screen == Screen::kRun) {
             program_.Search(rng_.Below(3) > 0 ? "Change a rule" : "State editor");
         } else {
             return;
@@ -204,7 +204,7 @@ class Wanderer {
 
     void Act() {
         const raft::course::Narration page = program_.run().narration();
-        if (ui_.page != Page::kRun || page.state == State::kTask) return;
+        if (ui_.screen != Screen::kRun || page.state == State::kTask) return;
         const Place before = Here();
         const std::string look = LookOf(ui_);
         if (rng_.Below(6) == 0) {
@@ -414,7 +414,7 @@ TEST_CASE("places: a lecture resumes as slides, and the palette exports those") 
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{5});
     program.ui.in_present_mode = false;
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     program.Settle();
     program.Click("Resume");
     CHECK(program.ui.in_present_mode);
@@ -505,28 +505,28 @@ TEST_CASE("places: among the panels, a slide's view is legible in a narrow windo
 TEST_CASE("places: Escape leaves the start page only for a run that the user has seen") {
     core::Workspace workspace(core::LoadScript("first-election").value());
     views::UiState ui;
-    ui.Open(Page::kStart);
+    ui.Open(Screen::kStart);
     InputDriver driver{workspace, ui};
-    for (const Page expected : {Page::kStart, Page::kRun}) {
-        ui.Open(Page::kStart);
+    for (const Screen expected : {Screen::kStart, Screen::kRun}) {
+        ui.Open(Screen::kStart);
         driver.Press(ImGuiKey_Escape);
-        CHECK(ui.page == expected);
-        ui.Open(Page::kRun);
+        CHECK(ui.screen == expected);
+        ui.Open(Screen::kRun);
         driver.DrawFrame(0);
     }
 }
 
 TEST_CASE("places: the palette looks up the unchanged rules, above the current page") {
     Program program;
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     program.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     for (const std::string query :
          {"change a rule", "change rule", "change rules", "cheat sheet"}) {
         program.Search(query);
-        CHECK(program.ui.page == Page::kRules);
+        CHECK(program.ui.screen == Screen::kRules);
         CHECK(program.ui.changed_rules.empty() == (query == "cheat sheet"));
         program.Press(ImGuiKey_Escape);
-        CHECK(program.ui.page == Page::kStart);
+        CHECK(program.ui.screen == Screen::kStart);
     }
 }
 
@@ -556,22 +556,22 @@ TEST_CASE("places: a question during a lecture has a named way back, which Undo 
 
 TEST_CASE("places: the tools, a counterexample and a scenario return to the start page") {
     Program program;
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     for (const char* const tool : {"Change a rule", "State editor", "Experiments"}) {
         CAPTURE(tool);
         program.Click("Tools");
         program.Click(tool);
-        if (program.ui.page == Page::kRules) {
+        if (program.ui.screen == Screen::kRules) {
             program.PlayCounterexample();
             program.Click("Back to the rules");
         }
         program.Click("Back to the start page");
-        REQUIRE(program.ui.page == Page::kStart);
+        REQUIRE(program.ui.screen == Screen::kStart);
     }
     program.Search("Figure 8: replicated is not committed");
-    REQUIRE(program.ui.page == Page::kRun);
+    REQUIRE(program.ui.screen == Screen::kRun);
     program.Press(ImGuiKey_Escape);
-    CHECK(program.ui.page == Page::kStart);
+    CHECK(program.ui.screen == Screen::kStart);
 }
 
 TEST_CASE("places: on the start page, Tools does not speak of the lesson that was open last") {
@@ -633,7 +633,7 @@ TEST_CASE("own lecture: it resumes as slides after a restart") {
     CHECK(program.ui.progress.completed_ids.empty());
     program.Start();
     program.ui.in_present_mode = false;
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     program.Settle();
     program.Click("Resume: Week 7");
     CHECK(program.run().narration().page == 2);
@@ -708,15 +708,15 @@ TEST_CASE("start page: F1 works, and the run behind it is neither presented nor 
     program.Search("Change a rule");
     program.PlayCounterexample();
     program.Do(views::PageRequest{});
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     program.Settle();
     CHECK_FALSE(FindFrameText("Resume:"));
     program.Press(ImGuiKey_F1);
     CHECK(program.ui.IsOpen(views::Dialog::kHelp));
     program.Do(views::OpenSandbox{});
-    program.ui.Open(Page::kStart);
+    program.ui.Open(Screen::kStart);
     program.Search("Start or resume presenting");
-    CHECK(program.ui.page == Page::kStart);
+    CHECK(program.ui.screen == Screen::kStart);
 }
 
 TEST_CASE("toast: one about a file ends with its page, or in Present mode after a while") {
@@ -724,7 +724,7 @@ TEST_CASE("toast: one about a file ends with its page, or in Present mode after 
     program.Do(views::OpenScenario{"absent.raft"});
     CHECK(FindFrameText("absent.raft"));
     SUBCASE("another page") {
-        program.ui.Open(Page::kStart);
+        program.ui.Open(Screen::kStart);
     }
     SUBCASE("Present mode") {
         program.ui.in_present_mode = true;

@@ -207,7 +207,7 @@ TEST_CASE("presenter view: the class sees a lesson that answers a question") {
 TEST_CASE("presenter view: the class sees a large answer, but not the list of rules") {
     TwoScreens screens;
     screens.ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
-    screens.ui.Open(views::Page::kRules);
+    screens.ui.Open(views::Screen::kRules);
     // The search goes on after its first verdict, and the buttons move when it ends.
     screens.Draw();
     while (screens.ui.needs_another_frame) screens.Draw();
@@ -232,7 +232,7 @@ TEST_CASE("presenter view: long names stay distinct in a tally, and stay off the
     CHECK(screens.LecturerSees("(old)"));
     CHECK_FALSE(screens.LecturerSees("S)"));
     screens.ui.in_present_mode = false;
-    screens.ui.Open(views::Page::kStart);
+    screens.ui.Open(views::Screen::kStart);
     screens.Draw();
     CHECK_FALSE(screens.LecturerSees("(old)"));
 }

@@ -149,7 +149,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
 TEST_CASE("lectures: the title slide names the keys, and leaving returns to the start page") {
     for (const bool by_key : {false, true}) {
         Window window;
-        window.ui.Open(views::Page::kStart);
+        window.ui.Open(views::Screen::kStart);
         window.Settle();
         window.Click("Lectures");
         window.Click("Raft,part1");
@@ -162,7 +162,7 @@ TEST_CASE("lectures: the title slide names the keys, and leaving returns to the 
         CHECK(FindFrameText("Next"));
         for (int i = 0; by_key && i < 2; ++i) window.driver.Press(ImGuiKey_Escape);
         by_key ? window.Settle() : window.Click("Exit");
-        CHECK(window.ui.page == views::Page::kStart);
+        CHECK(window.ui.screen == views::Screen::kStart);
         CHECK(FindFrameText("Resume:Raft"));
     }
 }

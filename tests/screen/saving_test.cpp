@@ -27,7 +27,7 @@ namespace app::saving_test {
 namespace {
 
 using views::Dialog;
-using views::Page;
+using views::Screen;
 
 // The window, in an empty current directory.
 struct Window {
@@ -385,8 +385,8 @@ TEST_CASE("saving: a failure shows on every screen") {
         window.ui.in_present_mode = !window.ui.in_present_mode;
         check(window);
     }
-    for (const Page page : {Page::kStart, Page::kMockExam, Page::kExperiments, Page::kRules,
-                            Page::kStateEditor, Page::kDiskEditor}) {
+    for (const Screen page : {Screen::kStart, Screen::kMockExam, Screen::kExperiments,
+                              Screen::kRules, Screen::kStateEditor, Screen::kDiskEditor}) {
         CAPTURE(static_cast<int>(page));
         Window window;
         window.ui.Open(page);
@@ -561,7 +561,7 @@ TEST_CASE("saving: the start page resumes a script that was left at its first st
         Window window;
         window.Open(text);
         window.Relaunch();
-        window.ui.Open(Page::kStart);
+        window.ui.Open(Screen::kStart);
         window.Settle();
         CHECK(FindFrameText("Resume:"));
     }

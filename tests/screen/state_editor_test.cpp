@@ -41,7 +41,7 @@ struct EditorFixture {
     void Open() {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
         Type("State editor\n");
-        REQUIRE(ui.page == views::Page::kStateEditor);
+        REQUIRE(ui.screen == views::Screen::kStateEditor);
     }
     void Type(const std::string& text) {
         driver.Type(text);
@@ -91,7 +91,7 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     fixture.Type("1 1 4\n1 1\n1\n1 1 4 4\n1\n1 2 2\n1 3\n");
     CHECK(FindFrameText("breaksnoneoftherules"));
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     REQUIRE(fixture.workspace.run().cluster().servers().size() == 7);
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
@@ -168,7 +168,7 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     fixture.Press(ImGuiKey_Tab, 5);
     fixture.Press(ImGuiKey_Space, 2);
     fixture.Click("Copylink");
-    CHECK(fixture.ui.page == views::Page::kStateEditor);
+    CHECK(fixture.ui.screen == views::Screen::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
     core::OpenLink(fixture.workspace, fixture.ui, clipboard);
@@ -187,11 +187,11 @@ TEST_CASE("state editor: bad input is explained, and survives Escape") {
     fixture.Type("1 mov 2");
     CHECK(FindFrameText("isnotanentry"));
     fixture.Click("Run");
-    CHECK(fixture.ui.page == views::Page::kStateEditor);
+    CHECK(fixture.ui.screen == views::Screen::kStateEditor);
     fixture.Click("1mov2");
     fixture.Type("9");
     fixture.Press(ImGuiKey_Escape);
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     fixture.Open();
     CHECK(FindFrameText("91mov2"));
     fixture.Click("Clear");
@@ -276,9 +276,9 @@ TEST_CASE("state editor: a script that ends in reconstruct opens it, and the his
     EditorFixture fixture(
         "cluster 3\nname S1 \"P1\"\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\n"
         "reconstruct\n");
-    REQUIRE(fixture.ui.page == views::Page::kStateEditor);
+    REQUIRE(fixture.ui.screen == views::Screen::kStateEditor);
     fixture.Click("Playthehistory");
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     CHECK(fixture.ui.in_present_mode);
     fixture.ui.shows_title_slide = false;
     fixture.Settle();
@@ -302,7 +302,7 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
     CHECK(copied.starts_with("P1: [1 2]\nP2: [1]\nP3: [1]\n\n1. Can this state occur?\nReachable"));
     CHECK(copied.find("P1 wins term 2") != std::string::npos);
     fixture.Click("Playthisrun");
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     fixture.workspace.run().document().FinishScript();
     CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
 }
@@ -374,12 +374,12 @@ TEST_CASE("state editor: it edits only what was changed on the disks, or says wh
     CHECK(FindFrameText("Nochangesyet"));
     fixture.Type("1:x=1 7\n");
     CHECK(FindFrameText("currentTermmustbeatleastthat"));
-    REQUIRE(fixture.ui.page == views::Page::kDiskEditor);
+    REQUIRE(fixture.ui.screen == views::Screen::kDiskEditor);
     fixture.Press(ImGuiKey_Tab);
     fixture.Type("7");
     CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17]"));
     fixture.Press(ImGuiKey_Enter);
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     CHECK(fixture.LogOf(2) == "1:x=1 7");
     CHECK_FALSE(fixture.workspace.run().cluster().servers()[0].paused());
 }

@@ -71,7 +71,7 @@ struct Window {
         workspace.NarrateLaterScripts();
         driver.LoadFonts();
         ui.language = language;
-        ui.page = views::Page::kStart;
+        ui.screen = views::Screen::kStart;
         Settle();
     }
 

@@ -37,27 +37,27 @@ void Analyses::Advance(views::UiState& ui) {
         if (ui.is_screenshot) return job.Finish();
         job.Step(budget);
     };
-    if (ui.page != views::Page::kModelChecker) model_check_.reset();
+    if (ui.screen != views::Screen::kModelChecker) model_check_.reset();
     if (model_check_) step(*model_check_);
     // A finished answer key is kept while one of its runs is being played.
     const bool keeps_key =
         reconstruction_ && reconstruction_->done() &&
-        std::ranges::count(ui.origins, views::Page::kStateEditor, &views::Origin::page) > 0;
-    if (ui.page != views::Page::kStateEditor && !keeps_key) reconstruction_.reset();
+        std::ranges::count(ui.origins, views::Screen::kStateEditor, &views::Origin::screen) > 0;
+    if (ui.screen != views::Screen::kStateEditor && !keeps_key) reconstruction_.reset();
     if (reconstruction_) step(*reconstruction_);
     // The verdict is kept while its run is being played.
     if (rule_search_ && rule_search_->options().bugs != ui.changed_rules) rule_search_.reset();
-    if (ui.page == views::Page::kRules && !ui.changed_rules.empty()) {
+    if (ui.screen == views::Screen::kRules && !ui.changed_rules.empty()) {
         if (!rule_search_) {
             rule_search_ = std::make_unique<raft::verify::RuleSearch>(
                 raft::verify::RuleSearchOptions{{.bugs = ui.changed_rules}});
         }
-        // Nothing on the page moves, so it needs few frames.
+        // Nothing on the screen moves, so it needs few frames.
         step(*rule_search_, {.should_yield = FrameDeadline(40)});
     }
-    if (ui.page != views::Page::kExperiments) return;
+    if (ui.screen != views::Screen::kExperiments) return;
     if (!experiment_ || ui.experiment_arguments != experiment_arguments_) RestartExperiment(ui);
-    // The page covers the cluster, so the experiment may take most of the frame.
+    // The screen covers the cluster, so the experiment may take most of the frame.
     step(*experiment_, {.events_per_slice = 120'000});
 }
 

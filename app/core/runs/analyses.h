@@ -15,8 +15,8 @@ namespace app::core {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker, the state editor, the page of rules and the
-// experiments page. They work on copies of the cluster, and run only while their view is open.
+// Owns the jobs behind the model checker, the state editor, the screen of rules and the
+// experiments screen. They work on copies of the cluster, and run only while their view is open.
 class Analyses {
   public:
     // Starts or cancels a job.

@@ -79,10 +79,10 @@ bool AssignIfPresent(std::optional<Value> value, To& to) {
 }
 
 // The values of "open=".
-constexpr std::array<std::pair<views::Page, std::string_view>, 3> kLinkedPages{
-    {{views::Page::kRun, "sandbox"},
-     {views::Page::kMockExam, "exam"},
-     {views::Page::kRules, "rules"}}};
+constexpr std::array<std::pair<views::Screen, std::string_view>, 3> kLinkedScreens{
+    {{views::Screen::kRun, "sandbox"},
+     {views::Screen::kMockExam, "exam"},
+     {views::Screen::kRules, "rules"}}};
 
 constexpr std::array<LinkParameter, 15> kLinkParameters{
     {{"src", "https://example.org/demo.raft",
@@ -116,7 +116,8 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
       "Then run these items in order: commands, durations, and line numbers or ranges of the "
       "script.",
       nullptr},
-     {"experiment", "figure-16", "Open the experiments page with these arguments of `experiment`.",
+     {"experiment", "figure-16",
+      "Open the experiments screen with these arguments of `experiment`.",
       [](const std::string& value, Link& link) {
           raft::sim::TokenReader reader(value, {});
           link.experiment_arguments = raft::verify::ReadPlan(reader).Text();
@@ -124,10 +125,10 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
       }},
      {"open", "rules", "Open the `sandbox`, the mock `exam` or the page of `rules`.",
       [](const std::string& value, Link& link) {
-          for (const auto& [page, name] : kLinkedPages) {
-              if (value == name) link.opened_page = page;
+          for (const auto& [page, name] : kLinkedScreens) {
+              if (value == name) link.opened_screen = page;
           }
-          return link.opened_page.has_value();
+          return link.opened_screen.has_value();
       }},
      {"change", "always-truncate,forget-vote",
       "With `open=rules`: change these rules. In the web app, a `story` is then played as their "
@@ -277,8 +278,8 @@ std::string FormatLink(const Link& link) {
     if (!actions.empty()) add_parameter("do", actions);
     if (!link.experiment_arguments.empty())
         add_parameter("experiment", Escaped(link.experiment_arguments));
-    for (const auto& [page, name] : kLinkedPages) {
-        if (link.opened_page == page) add_parameter("open", std::string(name));
+    for (const auto& [page, name] : kLinkedScreens) {
+        if (link.opened_screen == page) add_parameter("open", std::string(name));
     }
     if (!link.changed_rules.empty())
         add_parameter("change", raft::sim::BugNames(link.changed_rules.List(), ","));

@@ -45,7 +45,7 @@ struct Link {
     std::optional<views::ViewKind> main_view{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment_arguments{};
-    std::optional<views::Page> opened_page{};
+    std::optional<views::Screen> opened_screen{};
     raft::BugSet changed_rules{};
     std::size_t until_page = 0;  // 0: "until=" names no page.
     std::optional<raft::sim::Micros> until_time{};

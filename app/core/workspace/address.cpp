@@ -24,7 +24,7 @@ std::string AddressOfSource(std::string_view script_source) {
         return FormatLink({.scenario_id = source});
     if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
-    return FormatLink({.opened_page = views::Page::kRun});
+    return FormatLink({.opened_screen = views::Screen::kRun});
 }
 
 Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) {
@@ -47,7 +47,7 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
         if (link.page > 0) return workspace.ReturnToPage(link.page);
         // A lesson or lecture from a file has the address of the sandbox.
-        return RecordsAnswers(script.kind) || (context.is_revisit && link.opened_page);
+        return RecordsAnswers(script.kind) || (context.is_revisit && link.opened_screen);
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
     if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
@@ -56,16 +56,16 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     return is_sandbox;
 }
 
-// Returns the page on screen or, if that is a tool without an address, the nearest one below it.
-views::Page AddressedPage(const views::UiState& ui) {
-    views::Page page = ui.page;
+// Returns the current screen or, if that is a tool without an address, the nearest one below it.
+views::Screen AddressedScreen(const views::UiState& ui) {
+    views::Screen screen = ui.screen;
     for (auto origin = ui.origins.rbegin(); origin != ui.origins.rend(); ++origin) {
-        if (page > views::Page::kRules && origin->run_id == ui.run_id) page = origin->page;
+        if (screen > views::Screen::kRules && origin->run_id == ui.run_id) screen = origin->screen;
     }
-    return page;
+    return screen;
 }
 
-// Opens the page of rules, with the link's script on top of it if there is one. The address holds
+// Opens the screen of rules, with the link's script on top of it if there is one. The address holds
 // the run itself, because searching for it again can take seconds.
 Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const Link& link) {
     const auto script = ScriptOf({.embedded_script = link.embedded_script});
@@ -85,8 +85,8 @@ Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const 
 
 Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
                         const LinkContext& context) {
-    if (link.opened_page == views::Page::kRules) return OpenCounterexample(workspace, ui, link);
-    if (link.opened_page == views::Page::kMockExam) return Done{};
+    if (link.opened_screen == views::Screen::kRules) return OpenCounterexample(workspace, ui, link);
+    if (link.opened_screen == views::Screen::kMockExam) return Done{};
     if (context.is_for_student)
         link.scenario_id = ForStudent({ScenarioIdOf(link.scenario_id)}, ui).path;
     auto loaded = LinkedScript(link, context);
@@ -118,11 +118,11 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
     if (run_id == ui.run_id) return false;
     if (workspace.IsOpen(ui.run_id)) {
         ui.PushOrigin();
-        ui.page = views::Page::kRun;
+        ui.screen = views::Screen::kRun;
         ui.run_id = run_id;
         return false;
     }
-    // A tool that is open while its run is replaced still returns to the page below it.
+    // A tool that is open while its run is replaced still returns to the screen below it.
     const bool has_returned = std::ranges::count(ui.origins, run_id, &views::Origin::run_id) > 0;
     for (views::Origin& origin : ui.origins) {
         if (origin.run_id == ui.run_id && !has_returned) origin.run_id = run_id;
@@ -135,29 +135,29 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
 
 void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context) {
-    if (text == "#") return ui.Open(views::Page::kStart);
+    if (text == "#") return ui.Open(views::Screen::kStart);
     const auto link = ParseLink(text);
     const Result<Done> opened =
         link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
     if (!opened.ok()) ui.toast_text = opened.error().In(ui.language);
-    if (!opened.ok() || context.is_on_top || link.value().opened_page == views::Page::kRules)
+    if (!opened.ok() || context.is_on_top || link.value().opened_screen == views::Screen::kRules)
         return;
-    FollowOpenRuns(workspace, ui);  // The link decides the page, and not an origin.
+    FollowOpenRuns(workspace, ui);  // The link decides the screen, and not an origin.
     ApplyLinkAppearance(link.value(), ui);
 }
 
 std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
     if (ui.run_id != workspace.run().document().id()) return "";
-    const views::Page addressed = AddressedPage(ui);
-    if (addressed == views::Page::kStart) return "#";
-    if (addressed == views::Page::kMockExam) return FormatLink({.opened_page = addressed});
+    const views::Screen addressed = AddressedScreen(ui);
+    if (addressed == views::Screen::kStart) return "#";
+    if (addressed == views::Screen::kMockExam) return FormatLink({.opened_screen = addressed});
     std::string rules =
-        FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
-    if (addressed == views::Page::kRules) return rules;
+        FormatLink({.opened_screen = views::Screen::kRules, .changed_rules = ui.changed_rules});
+    if (addressed == views::Screen::kRules) return rules;
     if (workspace.pending_jobs() != nullptr || ui.bare_layout) return "";
     const bool is_run_of_rules =
         workspace.run().script().kind == RunKind::kCounterexample &&
-        std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;
+        std::ranges::count(ui.origins, views::Screen::kRules, &views::Origin::screen) > 0;
     const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
     std::string address = AddressOfSource(SourceOf(run.script()));
     if (is_run_of_rules)

@@ -27,9 +27,9 @@ struct LinkContext {
 void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context = {});
 
-// Returns the link, from its "#", to the page and script on screen. It has none of the user's
+// Returns the link, from its "#", to the current screen and script. It has none of the user's
 // answers or actions. Returns "" while a script is being opened, and in a bare view. A tool
-// without an address has that of the page below it.
+// without an address has that of the screen below it.
 [[nodiscard]] std::string AddressOf(const Workspace& workspace, const views::UiState& ui);
 
 }  // namespace app::core

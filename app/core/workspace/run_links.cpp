@@ -72,10 +72,11 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
     // Someone else's link does not replace the user's own site.
     if (ui.link_base_url.empty()) ui.link_base_url = link.base_url;
-    ui.Open(link.experiment_arguments.empty() ? link.opened_page.value_or(views::Page::kRun)
-                                              : views::Page::kExperiments);
-    if (ui.page == views::Page::kRules) ui.changed_rules = link.changed_rules;
-    if (ui.page == views::Page::kExperiments) ui.experiment_arguments = link.experiment_arguments;
+    ui.Open(link.experiment_arguments.empty() ? link.opened_screen.value_or(views::Screen::kRun)
+                                              : views::Screen::kExperiments);
+    if (ui.screen == views::Screen::kRules) ui.changed_rules = link.changed_rules;
+    if (ui.screen == views::Screen::kExperiments)
+        ui.experiment_arguments = link.experiment_arguments;
 }
 
 // Seeks to just after action `action_count` and branches, unless at the end. Fails if there is

@@ -54,7 +54,7 @@ std::string LastShownOf(const Workspace& workspace) {
     const OpenRun& open = workspace.open_script();
     const LoadedScript& script = open.run->script();
     std::string source(script.file_path.empty() ? SourceOf(script) : script.file_path);
-    if (source.empty()) source = FormatLink({.opened_page = views::Page::kRun});
+    if (source.empty()) source = FormatLink({.opened_screen = views::Screen::kRun});
     return std::to_string(HasAutosave(open) ? open.autosave.id : 0) + " " +
            std::to_string(CurrentStop(*open.run).page) + " " + source;
 }

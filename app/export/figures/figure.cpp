@@ -23,12 +23,12 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/types/print.h"
 #include "raft/verify/experiment/experiment_report.h"
-#include "render/pages/experiment_charts.h"
 #include "render/panels/panels.h"
 #include "render/picture/parts/annotations.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/view_kinds.h"
+#include "render/tools/experiment_charts.h"
 #include "render/widgets/svg_canvas.h"
 
 namespace app::exports {

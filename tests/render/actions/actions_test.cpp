@@ -61,7 +61,7 @@ struct ActionFixture : HeadlessScreen {
         for (const Intent& intent : Frame()) intents.push_back(intent);
         std::vector<double> looks{ui.user_ui_scale,
                                   ui.pointer_zoom,
-                                  static_cast<double>(ui.page),
+                                  static_cast<double>(ui.screen),
                                   static_cast<double>(ui.theme),
                                   static_cast<double>(ui.language),
                                   static_cast<double>(ui.stage_view),
@@ -225,7 +225,7 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
          {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu", "History"}) {
         ActionFixture fixture;
         const auto is_open = [&ui = fixture.ui] {
-            return ui.page != Page::kRun || !ui.dialogs.empty();
+            return ui.screen != Screen::kRun || !ui.dialogs.empty();
         };
         fixture.Run(title);
         fixture.Frame();

@@ -131,10 +131,10 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###scenarios"});
-    CHECK(screen.ui.page == Page::kScenarios);
+    CHECK(screen.ui.screen == Screen::kScenarios);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###course"});
-    CHECK(screen.ui.page == Page::kStart);
+    CHECK(screen.ui.screen == Screen::kStart);
 }
 
 TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through the main menu") {
@@ -148,7 +148,7 @@ TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through 
             ClickInMenu(screen, "###actions", "Tools");
         }
         ClickInMenu(screen, "###tools-menu", "Model checker");
-        CHECK(screen.ui.page == Page::kModelChecker);
+        CHECK(screen.ui.screen == Screen::kModelChecker);
         CHECK_FALSE(screen.ui.IsOpen(Dialog::kToolsMenu));
     }
 }

@@ -1,4 +1,4 @@
-// Tests that UI intents change the UI state, and that Escape closes dialogs and pages in order.
+// Tests that UI intents change the UI state, and that Escape closes dialogs and screens in order.
 #include "render/state/ui_state.h"
 
 #include <doctest/doctest.h>
@@ -33,8 +33,9 @@ TEST_CASE("UI state: selecting an event asks why") {
     CHECK(ui.why_event_id == 7);
 }
 
-TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and then the pages") {
-    constexpr auto kPageCount = static_cast<std::size_t>(Page::kDiskEditor) + 1;
+TEST_CASE(
+    "UI state: Escape closes randomly opened dialogs in reverse order, and then the screens") {
+    constexpr auto kScreenCount = static_cast<std::size_t>(Screen::kDiskEditor) + 1;
     constexpr auto kDialogCount = static_cast<std::size_t>(Dialog::kDefinition) + 1;
     HeadlessScreen screen;
     screen.Play("cluster 3\nrun until leader\n");
@@ -43,22 +44,22 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
     raft::Rng rng(1);
     for (int round = 0; round < 30; ++round) {
         CAPTURE(round);
-        Page page = Page::kRun;
-        std::vector<Page> pages{page};  // Those that Escape leads through, the nearest last.
+        Screen shown = Screen::kRun;
+        std::vector<Screen> screens{shown};  // Those that Escape leads through, the nearest last.
         std::vector<Dialog> dialogs;
         for (int step = 0; step < 6; ++step) {
             if (step == 0 || rng.Below(6) == 0) {
-                ui.Open(page = static_cast<Page>(rng.Below(kPageCount)));
-                if (page == Page::kStart) pages.resize(1);
-                pages.erase(std::ranges::find(pages, page), pages.end());
-                pages.push_back(page);
+                ui.Open(shown = static_cast<Screen>(rng.Below(kScreenCount)));
+                if (shown == Screen::kStart) screens.resize(1);
+                screens.erase(std::ranges::find(screens, shown), screens.end());
+                screens.push_back(shown);
                 dialogs.clear();
             } else {
                 const auto dialog = static_cast<Dialog>(rng.Below(kDialogCount));
                 // The overview of the slides closes by itself in a run that has none.
                 if (dialog == Dialog::kAllSlides) continue;
-                // Only the run's page has branches to rename.
-                if (dialog == Dialog::kRenameBranch && page != Page::kRun) continue;
+                // Only the run's screen has branches to rename.
+                if (dialog == Dialog::kRenameBranch && shown != Screen::kRun) continue;
                 ui.Open(dialog);
                 std::erase(dialogs, dialog);
                 dialogs.push_back(dialog);
@@ -67,15 +68,15 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
             for (int frame = 0; frame < 3; ++frame) screen.Frame();
         }
         for (; !dialogs.empty(); dialogs.pop_back()) {
-            INFO("page ", static_cast<int>(page), ", dialog ", static_cast<int>(dialogs.back()));
+            INFO("screen ", static_cast<int>(shown), ", dialog ", static_cast<int>(dialogs.back()));
             REQUIRE(ui.dialogs == dialogs);
             screen.Press(ImGuiKey_Escape);
         }
         REQUIRE(ui.dialogs.empty());
-        REQUIRE(ui.page == page);
-        for (pages.pop_back(); !pages.empty(); pages.pop_back()) {
+        REQUIRE(ui.screen == shown);
+        for (screens.pop_back(); !screens.empty(); screens.pop_back()) {
             screen.Press(ImGuiKey_Escape);
-            REQUIRE(ui.page == pages.back());
+            REQUIRE(ui.screen == screens.back());
         }
     }
 }

@@ -1,5 +1,5 @@
-// Tests that the answers in the lesson your-raft become changed rules. rules_page_test.cpp follows
-// them to their verdict.
+// Tests that the answers in the lesson your-raft become changed rules. rules_screen_test.cpp
+// follows them to their verdict.
 #include <doctest/doctest.h>
 
 #include <algorithm>

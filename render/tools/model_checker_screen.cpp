@@ -10,9 +10,9 @@
 #include "raft/base/text.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
-#include "render/pages/pages.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
+#include "render/tools/tools.h"
 
 namespace render::views {
 
@@ -30,9 +30,9 @@ struct SearchState {
     raft::sim::EventId last_event_at_query = 0;
 };
 
-class ModelCheckerPage {
+class ModelCheckerScreen {
   public:
-    explicit ModelCheckerPage(Form& form) : form_(form) {}
+    explicit ModelCheckerScreen(Form& form) : form_(form) {}
 
     void Describe() {
         const ModelCheckJob* const job = view_.app_state.analyses.model_check;
@@ -137,7 +137,7 @@ class ModelCheckerPage {
             view_.ui.CloseTop();
         }
         if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
-        view_.ui.Open(Page::kRun);
+        view_.ui.Open(Screen::kRun);
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(PageRequest{PageRequest::Kind::kBeginSideRun});
         std::string branch_name = "found";
@@ -171,9 +171,9 @@ class ModelCheckerPage {
 
 }  // namespace
 
-void DrawModelCheckerPage(const View& view, const Rect& area) {
+void DrawModelCheckerScreen(const View& view, const Rect& area) {
     ShowForm(view, {"model-checker", area, 1100},
-             [](Form& form) { ModelCheckerPage(form).Describe(); });
+             [](Form& form) { ModelCheckerScreen(form).Describe(); });
 }
 
 }  // namespace render::views

@@ -1,6 +1,6 @@
 // Experiment charts: cumulative distributions, medians with spread, and the timeout trade-off.
 
-#include "render/pages/experiment_charts.h"
+#include "render/tools/experiment_charts.h"
 
 #include <algorithm>
 #include <cmath>

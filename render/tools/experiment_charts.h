@@ -1,4 +1,4 @@
-// Draws the charts of an experiment on any canvas, for both the experiments page and figures.
+// Draws the charts of an experiment on any canvas, for both the experiments screen and figures.
 #pragma once
 
 #include <vector>

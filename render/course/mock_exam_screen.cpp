@@ -98,7 +98,7 @@ void SubmitExam(UiState& ui) {
     }
 }
 
-// ---- The page ----
+// ---- The screen ----
 
 // Adds the table with the servers' logs, their variables, or both.
 void DescribeColumns(Form& form, const ServerTable& table, bool has_logs, bool has_values) {
@@ -369,7 +369,7 @@ std::vector<std::string> MockExamLessons(const View& view) {
     return numbers;
 }
 
-void DrawMockExamPage(const View& view, const Rect& area) {
+void DrawMockExamScreen(const View& view, const Rect& area) {
     FollowSavedExam(view);
     if (view.ui.dialogs.empty()) HandleExamKeys(view.ui);
     // The text is as large as that of a lesson, unless the window is small or enlarged already.

@@ -1,6 +1,6 @@
-// The experiments page: charts driven by sliders, where clicking a point opens that run.
+// The experiments screen: charts driven by sliders, where clicking a point opens that run.
 //
-// The whole page is derived from the line `UiState::experiment_arguments`, which its controls
+// The whole screen is derived from the line `UiState::experiment_arguments`, which its controls
 // rewrite.
 
 #include <algorithm>
@@ -16,9 +16,9 @@
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/verify/experiment/experiment_report.h"
-#include "render/pages/experiment_charts.h"
-#include "render/pages/pages.h"
 #include "render/state/form.h"
+#include "render/tools/experiment_charts.h"
+#include "render/tools/tools.h"
 
 namespace render::views {
 
@@ -171,7 +171,7 @@ bool Varies(const verify::ExperimentParam* varied, const ParameterSlider& slider
     return has_one_low == (slider.part == ParameterSlider::Part::kSpread);
 }
 
-// ---- The page ----
+// ---- The screen ----
 
 struct ExperimentState {
     std::shared_ptr<const verify::ExperimentRunner> experiment{};  // The other fields refer to it.
@@ -181,9 +181,9 @@ struct ExperimentState {
     bool shows_save_notice = false;        // The current notice is about that file.
 };
 
-class ExperimentPage {
+class ExperimentScreen {
   public:
-    explicit ExperimentPage(const View& view)
+    explicit ExperimentScreen(const View& view)
         : view_(view), theme_(view.theme), state_(view.ViewState<ExperimentState>()) {}
 
     void Draw(const Rect& area) {
@@ -202,7 +202,7 @@ class ExperimentPage {
         return experiment().plan().configs.front();
     }
 
-    // Resets the page for a new experiment, and saves a requested file once all runs are done.
+    // Resets the screen for a new experiment, and saves a requested file once all runs are done.
     void Follow() {
         if (const auto& current = view_.app_state.analyses.experiment;
             current != state_.experiment) {
@@ -403,8 +403,8 @@ class ExperimentPage {
 
 }  // namespace
 
-void DrawExperimentPage(const View& view, const Rect& area) {
-    if (view.app_state.analyses.experiment) ExperimentPage(view).Draw(area);
+void DrawExperimentScreen(const View& view, const Rect& area) {
+    if (view.app_state.analyses.experiment) ExperimentScreen(view).Draw(area);
 }
 
 }  // namespace render::views

@@ -12,7 +12,7 @@
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
-namespace app::rules_page_test {
+namespace app::rules_screen_test {
 
 namespace {
 
@@ -33,7 +33,8 @@ struct RulesFixture {
         Click("Changearule");
     }
     void Settle() {
-        for (int i = 0; i < 4 || (ui.page == views::Page::kRules && ui.needs_another_frame); ++i) {
+        for (int i = 0; i < 4 || (ui.screen == views::Screen::kRules && ui.needs_another_frame);
+             ++i) {
             REQUIRE(i < 5000);
             driver.DrawFrame(0);
         }
@@ -222,7 +223,7 @@ TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quoru
     CHECK(fixture.workspace.saved_run().cluster().servers().size() == 3);
 
     fixture.ui.changed_rules.Set(Bug::kElectionQuorum2, true);
-    fixture.ui.Open(views::Page::kRules);
+    fixture.ui.Open(views::Screen::kRules);
     fixture.Settle();
     fixture.Click("Useinsandbox");
     CHECK(fixture.workspace.saved_run().cluster().options().node.bugs == fixture.ui.changed_rules);
@@ -245,4 +246,4 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     CHECK(FindFrameText("forthisfailure"));
 }
 
-}  // namespace app::rules_page_test
+}  // namespace app::rules_screen_test

@@ -1,4 +1,4 @@
-// The page of rules: all of Figure 2 and its extensions, the alternatives to each rule, and what
+// The screen of rules: all of Figure 2 and its extensions, the alternatives to each rule, and what
 // goes wrong with those that are chosen.
 #include <algorithm>
 #include <array>
@@ -15,11 +15,11 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/fuzz/rule_search.h"
 #include "render/course/large_text.h"
-#include "render/pages/pages.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
 #include "render/state/layout.h"
+#include "render/tools/tools.h"
 
 namespace render::views {
 
@@ -30,9 +30,9 @@ using raft::explain::RuleEdit;
 using raft::explain::RuleSpec;
 using raft::verify::RuleVerdict;
 
-struct RulesPageState {
+struct RulesScreenState {
     std::optional<raft::explain::Rule> open_rule{};  // The rule whose alternatives are listed.
-    bool is_large = false;                           // The answer fills the page.
+    bool is_large = false;                           // The answer fills the screen.
     std::size_t slide = 0;          // Of a large answer: 0 for the verdict, then the steps.
     bool combines = false;          // A change is added to the others, and does not replace them.
     raft::Bug last_chosen{};        // It stays when `combines` is turned off.
@@ -63,7 +63,7 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
         if (!form.Choice(ChoiceKind::kOneOf, text, is_chosen, {.has_own_line = true})) return;
         for (const RuleEdit* const other : edits) bugs.Set(other->bug, false);
         if (edit == nullptr) return;
-        auto& state = form.view.ViewState<RulesPageState>();
+        auto& state = form.view.ViewState<RulesScreenState>();
         state.replaced_rules = state.combines ? raft::BugSet{} : std::exchange(bugs, {});
         state.last_chosen = edit->bug;
         raft::sim::ChooseBug(bugs, edit->bug);
@@ -92,7 +92,7 @@ std::string TextOfField(const View& view, const raft::explain::RuleField& field)
 
 void DescribeRule(Form& form, const RuleSpec& rule, const RuleBox& box) {
     const View& view = form.view;
-    std::optional<raft::explain::Rule>& open_rule = view.ViewState<RulesPageState>().open_rule;
+    std::optional<raft::explain::Rule>& open_rule = view.ViewState<RulesScreenState>().open_rule;
     const std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);
     const bool is_open = open_rule == rule.rule;
     const std::string number =
@@ -179,7 +179,7 @@ const raft::verify::RuleSearch* CurrentSearch(const View& view) {
 }
 
 bool IsVerdictHidden(const View& view) {
-    const auto& state = view.ViewState<RulesPageState>();
+    const auto& state = view.ViewState<RulesScreenState>();
     return state.votes_first && state.voted_rules != view.ui.changed_rules;
 }
 
@@ -277,7 +277,7 @@ void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t
 void DescribeStep(Form& form, const raft::verify::FailingRun& run, std::size_t index) {
     const raft::explain::SummaryStep& step = run.counterexample.outline[index];
     const bool diverges = !step.correct_text.empty();
-    const bool is_announced = form.view.ViewState<RulesPageState>().is_large;
+    const bool is_announced = form.view.ViewState<RulesScreenState>().is_large;
     form.Paragraph(std::to_string(index + 1) + ". " + form.view.translator.Say(step.text),
                    {.ink = diverges ? Ink::kBad : Ink::kText,
                     .is_strong = diverges,
@@ -315,7 +315,7 @@ void DescribeChangesAndRun(Form& form, const raft::verify::RuleAnswer& answer, b
 
 // Says which change the last click has replaced, and offers it back.
 void DescribeReplacement(Form& form) {
-    auto& state = form.view.ViewState<RulesPageState>();
+    auto& state = form.view.ViewState<RulesScreenState>();
     raft::BugSet& bugs = form.view.ui.changed_rules;
     if (bugs.List() != std::vector{state.last_chosen}) state.replaced_rules = {};
     for (const raft::Bug bug : state.replaced_rules.List()) {
@@ -329,7 +329,7 @@ void DescribeReplacement(Form& form) {
 }
 
 void DescribeVote(Form& form) {
-    auto& state = form.view.ViewState<RulesPageState>();
+    auto& state = form.view.ViewState<RulesScreenState>();
     form.Paragraph(raft::verify::DescribeAssumptions(form.view.ui.changed_rules));
     form.Paragraph(_("What is the worst that can happen?"), {.is_strong = true});
     for (std::size_t i = 0; i < raft::verify::kVerdictChoices.size(); ++i) {
@@ -346,7 +346,7 @@ void DescribeVote(Form& form) {
 
 // The guess is compared with the result once that is final, and the same in all `answers`.
 void DescribeGuess(Form& form, std::span<const raft::verify::RuleAnswer> answers, bool is_final) {
-    const std::size_t vote = form.view.ViewState<RulesPageState>().vote;
+    const std::size_t vote = form.view.ViewState<RulesScreenState>().vote;
     const auto match_count = std::ranges::count(answers, static_cast<RuleVerdict>(vote),
                                                 &raft::verify::RuleAnswer::verdict);
     const auto add = [&](const MsgId& text, Ink ink) {
@@ -376,7 +376,7 @@ void DescribeLessonLinks(Form& form) {
 
 void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     const View& view = form.view;
-    const auto& state = view.ViewState<RulesPageState>();
+    const auto& state = view.ViewState<RulesScreenState>();
     const std::vector<raft::Bug> bugs = view.ui.changed_rules.List();
     if (!state.is_large) form.Heading(_("What goes wrong?"), HeadingLevel::kMajor);
     if (bugs.empty())
@@ -424,7 +424,7 @@ void UseRulesInSandbox(const View& view) {
     const std::size_t size = view.cluster.servers().size();
     const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
     if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
-        view.ui.Open(Page::kRun);
+        view.ui.Open(Screen::kRun);
         // The old ones go first, since a new one may be an alternative to them.
         for (const raft::Bug bug : old_bugs.List()) {
             if (!bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, false});
@@ -448,7 +448,7 @@ bool HasChangedOwnRun(const View& view) {
 
 void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) {
     const View& view = form.view;
-    auto& state = view.ViewState<RulesPageState>();
+    auto& state = view.ViewState<RulesScreenState>();
     const bool has_run = search != nullptr && search->run() != nullptr && !IsVerdictHidden(view);
     const bool is_done = search != nullptr && search->done();
     if (search != nullptr && !is_done) view.ui.needs_another_frame = true;
@@ -507,7 +507,7 @@ void DescribeLargeAnswer(Form& form) {
         for (std::size_t i = 0; i < answer.run->counterexample.outline.size(); ++i)
             steps.emplace_back(&answer, i);
     }
-    std::size_t& slide = form.view.ViewState<RulesPageState>().slide;
+    std::size_t& slide = form.view.ViewState<RulesScreenState>().slide;
     slide = std::min(slide, steps.size());
     if (slide == 0) {
         DescribeFindings(form, search);
@@ -532,7 +532,7 @@ void DescribeLargeAnswer(Form& form) {
 }
 
 void ShowLargeAnswer(const View& view, const Rect& area) {
-    std::size_t& slide = view.ViewState<RulesPageState>().slide;
+    std::size_t& slide = view.ViewState<RulesScreenState>().slide;
     const auto is_pressed = [&](ImGuiKey key) {
         return view.ui.dialogs.empty() && ImGui::IsKeyPressed(key, false);
     };
@@ -588,8 +588,8 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
     html.Close();
 }
 
-void DrawRulesPage(const View& view, const Rect& area) {
-    auto& state = view.ViewState<RulesPageState>();
+void DrawRulesScreen(const View& view, const Rect& area) {
+    auto& state = view.ViewState<RulesScreenState>();
     state.is_large = state.is_large && !view.ui.changed_rules.empty();
     if (state.is_large) return ShowLargeAnswer(view, area);
     state.slide = 0;
@@ -615,11 +615,11 @@ void DrawRulesPage(const View& view, const Rect& area) {
 }
 
 bool ShowsLargeAnswer(UiState& ui) {
-    return ui.page == Page::kRules && ui.view_state.Of<RulesPageState>().is_large;
+    return ui.screen == Screen::kRules && ui.view_state.Of<RulesScreenState>().is_large;
 }
 
-void CopyRulesPageState(UiState& from, UiState& to) {
-    to.view_state.Of<RulesPageState>() = from.view_state.Of<RulesPageState>();
+void CopyRulesScreenState(UiState& from, UiState& to) {
+    to.view_state.Of<RulesScreenState>() = from.view_state.Of<RulesScreenState>();
 }
 
 }  // namespace render::views

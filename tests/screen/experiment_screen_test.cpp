@@ -13,7 +13,7 @@
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
-namespace app::experiment_page_test {
+namespace app::experiment_screen_test {
 
 namespace {
 
@@ -26,8 +26,8 @@ struct ExperimentFixture {
         workspace.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 3 || (ui.page == views::Page::kExperiments && ui.needs_another_frame);
-             ++i) {
+        for (int i = 0;
+             i < 3 || (ui.screen == views::Screen::kExperiments && ui.needs_another_frame); ++i) {
             REQUIRE(i < 500);
             driver.DrawFrame(0);
         }
@@ -60,12 +60,12 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     fixture.ReadUpToLink();
     const std::size_t page = fixture.workspace.run().narration().page;
     fixture.Click(ExperimentFixture::PlaceOf("Measurehowoften"));
-    CHECK(fixture.ui.page == views::Page::kExperiments);
+    CHECK(fixture.ui.screen == views::Screen::kExperiments);
     CHECK(fixture.ui.experiment_arguments.starts_with("split-votes"));
     fixture.driver.Press(ImGuiKey_Space);
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
-    CHECK(fixture.ui.page == views::Page::kRun);
+    CHECK(fixture.ui.screen == views::Screen::kRun);
     CHECK(fixture.workspace.run().narration().page == page);
 }
 
@@ -105,7 +105,7 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
         core::ParseLink(core::FormatLink({.experiment_arguments = fixture.ui.experiment_arguments}))
             .value(),
         other);
-    CHECK(other.page == views::Page::kExperiments);
+    CHECK(other.screen == views::Screen::kExperiments);
     CHECK(other.experiment_arguments == fixture.ui.experiment_arguments);
 }
 
@@ -113,14 +113,14 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     ExperimentFixture fixture;
     fixture.Open("commit-latency fsync 10ms latency 10ms runs 50");
     fixture.Click({85, 350});
-    REQUIRE(fixture.ui.page == views::Page::kRun);
+    REQUIRE(fixture.ui.screen == views::Screen::kRun);
     fixture.ReadUpToLink();
     CHECK(fixture.workspace.run().narration().text.english().ends_with("50 ms."));
     CHECK(fixture.workspace.run().cluster().now() -
               fixture.workspace.run().cluster().requests().back().created_at ==
           50'000);
     fixture.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
-    CHECK(fixture.ui.page == views::Page::kExperiments);
+    CHECK(fixture.ui.screen == views::Screen::kExperiments);
 }
 
 TEST_CASE("experiment page: no text overlaps, even on a phone") {
@@ -135,4 +135,4 @@ TEST_CASE("experiment page: no text overlaps, even on a phone") {
     }
 }
 
-}  // namespace app::experiment_page_test
+}  // namespace app::experiment_screen_test

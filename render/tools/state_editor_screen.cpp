@@ -16,12 +16,12 @@
 #include "raft/verify/reconstruct/state_table.h"
 #include "raft/verify/reconstruct/table_paste.h"
 #include "render/dialogs/dialogs.h"
-#include "render/pages/pages.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/parts/log_row.h"
 #include "render/picture/parts/shapes.h"
 #include "render/state/form.h"
 #include "render/state/view_kinds.h"
+#include "render/tools/tools.h"
 #include "render/widgets/icons.h"
 
 namespace render::views {
@@ -100,7 +100,7 @@ struct EditorDraft {
 };
 
 struct EditorState {
-    EditorDraft cluster_draft{};  // Kept while the page is closed.
+    EditorDraft cluster_draft{};  // Kept while the screen is closed.
     EditorDraft disk_draft{};
     verify::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
@@ -115,7 +115,7 @@ struct EditorState {
     bool is_focus_pending = false;      // `focus` has yet to take the keyboard.
     bool scrolls_to_key = false;        // Once the search is done.
     int field_id_generation = 0;        // Changes the fields' ids, so that they reload their text.
-    int last_drawn_frame = -2;          // The number of the last frame that showed the page.
+    int last_drawn_frame = -2;          // The number of the last frame that showed the screen.
     bool is_export_pending = false;     // Open the export dialog, now that the state is open.
 };
 
@@ -191,20 +191,20 @@ void PlanDiskEdits(const View& view, EditorState& state) {
     }
 }
 
-// ---- The page ----
+// ---- The screen ----
 
 raft::LocalizedText Labeled(const FormText& topic, const raft::LocalizedText& text) {
     return raft::FormatText(_("{topic}: {text}"),
                             {{"topic", raft::LocalizedText(topic)}, {"text", text}});
 }
 
-class StateEditorPage {
+class StateEditorScreen {
   public:
-    explicit StateEditorPage(const View& view)
+    explicit StateEditorScreen(const View& view)
         : view_(view),
           theme_(view.theme),
           state_(view.ViewState<EditorState>()),
-          edits_disks_(view.ui.page == Page::kDiskEditor),
+          edits_disks_(view.ui.screen == Screen::kDiskEditor),
           draft_(edits_disks_ ? state_.disk_draft : state_.cluster_draft),
           table_(draft_.table) {}
 
@@ -221,12 +221,12 @@ class StateEditorPage {
         OpenExportDialogForLogs(view_, needs_page_width);
     }
 
-    void Draw(const Rect& page) {
+    void Draw(const Rect& area) {
         const bool is_opening =
             std::exchange(state_.last_drawn_frame, ImGui::GetFrameCount()) !=
                 ImGui::GetFrameCount() - 1 ||
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
-        is_narrow_ = page.width() < 800 * theme_.scale;
+        is_narrow_ = area.width() < 800 * theme_.scale;
         if (!draft_.last_parsed_table && !edits_disks_)
             table_ = TableOfSavedCells(view_.ui.state_editor_cells);
         if (is_opening) Open();
@@ -238,7 +238,7 @@ class StateEditorPage {
         if (!state_.is_focus_pending) state_.focus.reset();  // The field that has it sets it again.
         focus_request_ =
             std::exchange(state_.is_focus_pending, false) ? state_.focus : std::nullopt;
-        ShowForm(view_, {"state-editor", page}, [&](Form& form) { Describe(form); });
+        ShowForm(view_, {"state-editor", area}, [&](Form& form) { Describe(form); });
         if (new_row_ != verify::TableRow()) table_.rows.push_back(new_row_);
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
@@ -264,7 +264,7 @@ class StateEditorPage {
     void ReloadFields(EditorCell focus) {
         state_.field_id_generation += 1;
         state_.focus = focus;
-        state_.is_focus_pending = !is_narrow_;  // An on-screen keyboard would cover the page.
+        state_.is_focus_pending = !is_narrow_;  // An on-screen keyboard would cover the screen.
         view_.ui.needs_another_frame = true;
     }
 
@@ -983,14 +983,15 @@ class StateEditorPage {
 }  // namespace
 
 void OpenPendingTableExport(const View& view) {
-    if (view.ViewState<EditorState>().is_export_pending) StateEditorPage(view).OpenPendingFigure();
+    if (view.ViewState<EditorState>().is_export_pending)
+        StateEditorScreen(view).OpenPendingFigure();
 }
 
 void DrawStateEditor(const View& view, const Rect& area) {
-    if (view.ui.page == Page::kDiskEditor &&
+    if (view.ui.screen == Screen::kDiskEditor &&
         view.ui.edited_disk_slot >= view.cluster.servers().size())
-        return view.ui.Open(Page::kRun);
-    StateEditorPage(view).Draw(area);
+        return view.ui.Open(Screen::kRun);
+    StateEditorScreen(view).Draw(area);
 }
 
 }  // namespace render::views
