@@ -164,7 +164,7 @@ std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Clus
     if (!analysis.status.ok() || analysis.goal_reached) return {};
     const raft::LocalizedText text =
         raft::FormatText(_("The run ends with an unmet goal. {why}"),
-                         {{"why", raft::explain::SummarizeWhyNot(analysis)}});
+                         {{"why", raft::explain::DescribeWhyNot(analysis)}});
     return raft::explain::WithOwnNames(text.In(language), cluster, language) + "\n";
 }
 
@@ -214,7 +214,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
                 _("--- verdicts for the run that leads to the final state\n").In(options.language));
         }
         for (const auto& sentence :
-             verdicts.Summary(options.language, stop_reason != Stop::kFinished))
+             verdicts.Sentences(options.language, stop_reason != Stop::kFinished))
             emit(sentence.In(options.language) + "\n");
         if (stop_reason == Stop::kFinished) {
             emit(StallLines(history.cluster(), options.language));

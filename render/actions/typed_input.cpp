@@ -110,7 +110,8 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
             reader.Fail(command_offset, reason);
             return {.error = sim::ToSyntaxError(reader), .is_unavailable = true};
         }
-        return {.intent = std::move(intent), .canonical_text = text, .description = spec->summary};
+        return {
+            .intent = std::move(intent), .canonical_text = text, .description = spec->description};
     }
     const auto parsed = sim::ParseLine(text, scope.parse_context());
     if (!parsed) return {};
@@ -121,7 +122,7 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
         // The canonical form has ids, which the window does not show for named servers.
         typed.canonical_text =
             scope.server_names.empty() ? sim::Print(std::get<sim::Command>(*parsed)) : text;
-        typed.description = spec->summary;
+        typed.description = spec->description;
     }
     return typed;
 }

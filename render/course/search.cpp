@@ -294,7 +294,7 @@ void CourseSearch::AddScenario(const Scenario& scenario, std::vector<SearchDocum
                          : scenario.id.starts_with("bug-") ? kBugWeight
                                                            : 1;
     SearchResult result{is_lesson ? ResultKind::kLesson : ResultKind::kScenario, scenario.title,
-                        scenario.summary, &scenario};
+                        scenario.description, &scenario};
     items_.push_back({result, weight});
     documents.push_back(DocumentOf(result));
     documents.back().text += InAllLanguages(scenario.takeaway) + scenario.paper_section;
@@ -324,16 +324,17 @@ void CourseSearch::AddScenario(const Scenario& scenario, std::vector<SearchDocum
 
 void CourseSearch::AddCommandsAndActions(std::vector<SearchDocument>& documents) {
     namespace sim = raft::sim;
-    const auto add_command = [&](const std::string& words, const raft::LocalizedText& summary) {
+    const auto add_command = [&](const std::string& words, const raft::LocalizedText& description) {
         items_.push_back(
-            {{ResultKind::kCommand, raft::LocalizedText(words), summary}, kCommandWeight});
-        documents.push_back({.title = words, .text = InAllLanguages(summary)});
+            {{ResultKind::kCommand, raft::LocalizedText(words), description}, kCommandWeight});
+        documents.push_back({.title = words, .text = InAllLanguages(description)});
     };
     for (const sim::CommandSpec& command : sim::CommandSpecs()) {
-        if (sim::WhyNotInteractive(command).empty()) add_command(command.keyword, command.summary);
+        if (sim::WhyNotInteractive(command).empty())
+            add_command(command.keyword, command.description);
     }
     for (const sim::OptionSpec& option : sim::kOptions)
-        add_command(std::string("set ") + option.name, option.summary);
+        add_command(std::string("set ") + option.name, option.description);
     for (std::size_t i = 0; i < raft::kBugCount; ++i) {
         const sim::BugSpec& bug = sim::SpecOf(static_cast<raft::Bug>(i));
         add_command("break " + bug.name, bug.description);

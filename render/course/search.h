@@ -33,7 +33,7 @@ struct SearchResult {
 
     Kind kind = Kind::kQuestion;
     raft::LocalizedText title{};  // For a command, its first words: "crash" or "set heartbeat".
-    raft::LocalizedText text{};   // The answer, summary, page or definition.
+    raft::LocalizedText text{};   // The answer, description, page or definition.
     // The lesson or scenario to open, or null. For a question or a term, the one that shows it.
     const raft::course::Scenario* scenario = nullptr;
     // The line of its script (from 1) whose page matches, or 0 if the scenario matches as a whole.

@@ -108,11 +108,11 @@ FormRow ProgressRowOf(const View& view, const Scenario& scenario) {
     return row;
 }
 
-// Adds a title with its summary. A click opens the scenario.
+// Adds a title with its description. A click opens the scenario.
 void DescribeScenario(Form& form, const Scenario& scenario) {
     const View& view = form.view;
     FormRow row = ProgressRowOf(view, scenario);
-    row.text = scenario.summary;
+    row.text = scenario.description;
     row.is_current = scenario.id == view.app_state.script_path_or_id;
     // A lecture is no visit, and neither is a lesson that is begun from the start page.
     const bool is_visit = view.ui.screen == Screen::kScenarios && !scenario.IsBuiltInLecture();

@@ -143,7 +143,7 @@ const char* WhyNotPruned(const View& view, const BranchPlace& place) {
     return view.Say(_("Delete its child branches first."));
 }
 
-std::string SummaryOf(const View& view, const Branch& branch) {
+std::string DescriptionOf(const View& view, const Branch& branch) {
     const std::string duration_text =
         DurationText(branch.end_position.at - branch.fork_position.at);
     if (!branch.parent) {
@@ -206,7 +206,7 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     } else {
         row.DrawLabel(branch.name, {is_current ? theme.accent : theme.text, theme.font_size.small,
                                     FontKind::kSemiBold});
-        row.DrawLabel(SummaryOf(view, branch), {theme.text_muted, theme.font_size.tiny});
+        row.DrawLabel(DescriptionOf(view, branch), {theme.text_muted, theme.font_size.tiny});
     }
     row.End();
     ImGui::PopID();

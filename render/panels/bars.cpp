@@ -158,7 +158,7 @@ StatusPill SafetyPill(const View& view) {
                 .tooltip = translator.Say(failure)};
     }
     const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
-    if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
+    if (const auto stall = elections_only ? std::nullopt : StallReasonOf(view)) {
         // Entries may still be committed while leaders keep changing.
         const bool is_unstable = stall->goal.kind == raft::sim::Goal::Kind::kStable;
         return {

@@ -133,13 +133,12 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     EndPanel();
 }
 
-std::optional<StallSummary> StallSummaryOf(const View& view) {
+std::optional<StallReason> StallReasonOf(const View& view) {
     const auto goal = OverdueGoal(view.cluster);
     if (!goal) return std::nullopt;
     CachedWhyNot& cached = view.ScriptViewState<WhyNotState>().badge;
     cached.Refresh(view, *goal);
-    return StallSummary{*goal,
-                        view.translator.Say(raft::explain::SummarizeWhyNot(cached.analysis))};
+    return StallReason{*goal, view.translator.Say(raft::explain::DescribeWhyNot(cached.analysis))};
 }
 
 }  // namespace render::views

@@ -14,11 +14,11 @@ void FollowWhyNot(const View& view);
 // REQUIRES: `UiState::why_not_goal` is set.
 void DrawWhyNotCard(const View& view, const Rect& area);
 
-// An overdue goal and a one-line reason. `StallSummaryOf` returns nullopt unless there is a stall.
-struct StallSummary {
+// An overdue goal and a one-line reason. `StallReasonOf` returns nullopt unless there is a stall.
+struct StallReason {
     raft::sim::Goal goal{};
     std::string text{};
 };
-[[nodiscard]] std::optional<StallSummary> StallSummaryOf(const View& view);
+[[nodiscard]] std::optional<StallReason> StallReasonOf(const View& view);
 
 }  // namespace render::views

@@ -285,7 +285,7 @@ class ExperimentScreen {
         state_.selected_series = static_cast<std::size_t>(series - experiment().series().data());
         canvas.Arc(position, theme_.spacing.small, {}, {theme_.text, theme_.normal_stroke});
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        const std::string lines[] = {SummaryOfRun(experiment().plan().metric, *run).In(language),
+        const std::string lines[] = {DescribeTrial(experiment().plan().metric, *run).In(language),
                                      view_.Say(_("Click to replay this run"))};
         DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;

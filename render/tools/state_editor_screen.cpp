@@ -833,7 +833,7 @@ class StateEditorScreen {
     }
 
     // The first paragraph of the key, which says whether the state can occur.
-    void AddKeySummary(Form& form, const std::string& text) {
+    void AddKeyResult(Form& form, const std::string& text) {
         const bool lacks_server =
             table_.rows.size() == 2 && !reconstruction_->added_servers().empty();
         form.Paragraph(text,
@@ -856,7 +856,7 @@ class StateEditorScreen {
             for (const KeySection::Paragraph& paragraph : sections[i].paragraphs) {
                 const std::string text = WithTableNames(paragraph.text);
                 if (&paragraph == sections.front().paragraphs.data()) {
-                    AddKeySummary(form, text);
+                    AddKeyResult(form, text);
                 } else if (paragraph.is_assumption) {
                     form.Note(text);
                 } else {

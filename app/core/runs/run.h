@@ -12,7 +12,7 @@
 
 namespace app::core {
 
-// A summary of a run that changes whenever the run does.
+// A few numbers, one of which changes whenever the run does.
 struct Revision {
     std::size_t run_id = 0;
     Document::Start start{};

@@ -27,7 +27,7 @@ enum class RunKind : std::uint8_t {
     return RecordsAnswers(kind) || kind == RunKind::kCounterexample || kind == RunKind::kInset;
 }
 
-// Whether a summary follows the last page. Otherwise the user takes over the cluster there.
+// Whether a closing page follows the last page. Otherwise the user takes over the cluster there.
 [[nodiscard]] constexpr bool HasClosingPage(RunKind kind) {
     return RecordsAnswers(kind);
 }

@@ -23,11 +23,11 @@ std::optional<std::string> AfterWord(std::string_view word, std::string_view com
 }
 
 // Appends a continuation line. Chinese text is joined without a space.
-void AppendContinuation(std::string& summary, std::string_view line) {
+void AppendContinuation(std::string& description, std::string_view line) {
     const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
     const bool needs_space =
-        !summary.empty() && (is_ascii(summary.back()) || is_ascii(line.front()));
-    summary.append(needs_space ? " " : "").append(line);
+        !description.empty() && (is_ascii(description.back()) || is_ascii(line.front()));
+    description.append(needs_space ? " " : "").append(line);
 }
 
 // Returns a scenario's `Topic::code_letter` and its rank in that topic; {' ', 0} if it has no
@@ -92,10 +92,10 @@ constexpr LessonTopic kLessonTopics[] = {
 Scenario ReadScenario(std::string id, std::string_view text) {
     Scenario scenario{.id = std::move(id), .script_text = text};
     // Each language has its own field names: "title:", "title-zh:".
-    std::vector<std::string> summaries(Languages().size());
-    std::string* summary = nullptr;  // The summary that a continuation line extends.
+    std::vector<std::string> descriptions(Languages().size());
+    std::string* description = nullptr;  // The description that a continuation line extends.
     const auto parse_translated_field = [&](std::string_view comment) {
-        for (std::size_t i = 0; i < summaries.size(); ++i) {
+        for (std::size_t i = 0; i < descriptions.size(); ++i) {
             const std::string suffix = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";
             for (const auto& [name, field] : {std::pair{"title", &scenario.title},
                                               {"learned", &scenario.takeaway},
@@ -107,8 +107,8 @@ Scenario ReadScenario(std::string id, std::string_view text) {
                 return true;
             }
             if (const auto about = AfterWord("about" + suffix, comment)) {
-                summaries[i] = *about;
-                summary = &summaries[i];
+                descriptions[i] = *about;
+                description = &descriptions[i];
                 return true;
             }
         }
@@ -117,14 +117,15 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     while (!text.empty() && text.front() == '#') {
         const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
         if (parse_translated_field(comment) || TakeField(comment, scenario)) continue;
-        if (comment.empty()) summary = nullptr;  // What follows is for the reader of the script.
-        if (summary != nullptr) AppendContinuation(*summary, comment);
+        if (comment.empty())
+            description = nullptr;  // What follows is for the reader of the script.
+        if (description != nullptr) AppendContinuation(*description, comment);
     }
     if (scenario.title.LiteralIn(Language::kEnglish) == nullptr) {
         scenario.title.Write(Language::kEnglish, scenario.id);
     }
-    for (std::size_t i = 0; i < summaries.size(); ++i) {
-        scenario.summary.Write(static_cast<Language>(i), std::move(summaries[i]));
+    for (std::size_t i = 0; i < descriptions.size(); ++i) {
+        scenario.description.Write(static_cast<Language>(i), std::move(descriptions[i]));
     }
     return scenario;
 }

@@ -43,7 +43,7 @@ namespace raft::course {
 struct Scenario {
     std::string id{};  // The name by which it is opened: "first-election".
     LocalizedText title{};
-    LocalizedText summary{};
+    LocalizedText description{};
     // Topic keys, bug names and, for a lesson, misconception keys; the main one first.
     std::vector<std::string> topic_and_misconception_codes{};
     bool use_student_names = false;  // "names: class": the servers are named after pupils.

@@ -308,13 +308,13 @@ struct ContentOf {
     }
 };
 
-// ---- Message summaries ----
+// ---- The fields of messages ----
 
 LocalizedText WithEntryId(const MsgId& text, EntryId id) {
     return FormatText(text, {{"index", id.index}, {"term", id.term}});
 }
 
-struct SummaryOf {
+struct FieldLinesOf {
     using Lines = std::vector<LocalizedText>;
 
     Lines operator()(const RequestVote& vote) const {
@@ -396,7 +396,7 @@ struct SummaryOf {
 }  // namespace
 
 std::vector<LocalizedText> ParaphraseMessage(const Message& message) {
-    std::vector<LocalizedText> lines = std::visit(SummaryOf{}, message.body);
+    std::vector<LocalizedText> lines = std::visit(FieldLinesOf{}, message.body);
     if (HasStatedSize(message) && std::holds_alternative<AppendEntries>(message.body))
         lines.emplace_back(PrintSize(PayloadSize(message)));
     return lines;

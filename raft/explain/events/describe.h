@@ -47,7 +47,7 @@ struct EventDescription {
 // configuration.
 [[nodiscard]] LocalizedText NameOfConfiguration(const Event& event);
 
-// Summarizes a message's fields, other than its term, in up to four short lines.
+// Describes a message's fields, other than its term, in up to four short lines.
 [[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
 
 // The icon shown beside an event's description.

@@ -294,7 +294,7 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
     return analysis;
 }
 
-LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
+LocalizedText DescribeWhyNot(const WhyNotResult& analysis) {
     return JoinSentences(analysis.question, analysis.answer);
 }
 

@@ -93,7 +93,7 @@ struct WhyNotResult {
                                          History* history = nullptr);
 
 // Returns the question, followed by the short answer.
-[[nodiscard]] LocalizedText SummarizeWhyNot(const WhyNotResult& analysis);
+[[nodiscard]] LocalizedText DescribeWhyNot(const WhyNotResult& analysis);
 
 // Formats the analysis for a terminal.
 [[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& analysis, Language language);

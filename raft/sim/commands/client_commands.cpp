@@ -86,8 +86,9 @@ constexpr CommandSpec kPutCommand{
     .keyword = "put",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Writes a value to a key, as a client. With \"size 5MB\", the value takes up that "
-                 "much of its entry and of snapshots."),
+    .description =
+        _("Writes a value to a key, as a client. With \"size 5MB\", the value takes up that "
+          "much of its entry and of snapshots."),
     .example = "put x 1",
     .details = kClientDetails,
     .forms = {Form<PutArguments>()},
@@ -97,7 +98,7 @@ constexpr CommandSpec kIncrementCommand{
     .keyword = "increment",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Adds to a number, as a client. The result reveals duplicate execution."),
+    .description = _("Adds to a number, as a client. The result reveals duplicate execution."),
     .example = "increment n 5",
     .details = kClientDetails,
     .forms = {Form<IncrementArguments>()},
@@ -107,7 +108,7 @@ constexpr CommandSpec kDeleteCommand{
     .keyword = "delete",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Deletes a key, as a client."),
+    .description = _("Deletes a key, as a client."),
     .example = "delete x",
     .details = kClientDetails,
     .forms = {Form<DeleteArguments>()},
@@ -165,7 +166,7 @@ constexpr CommandSpec kGetCommand{
     .keyword = "get",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Reads a key, as a client."),
+    .description = _("Reads a key, as a client."),
     .example = "get x mode lease",
     .details =
         _("MODE is one of the following; the option default-read sets the default.\n  readindex    "
@@ -195,7 +196,7 @@ constexpr CommandSpec kRegisterCommand{
     .keyword = "register",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Registers a client session."),
+    .description = _("Registers a client session."),
     .example = "register C1",
     .details = _("A client does this automatically before its first command that uses a session. "
                  "This command also turns client-sessions on."),
@@ -206,7 +207,7 @@ constexpr CommandSpec kRetryCommand{
     .keyword = "retry",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Resends a client's last command."),
+    .description = _("Resends a client's last command."),
     .example = "retry C1 to S2",
     .forms = {Form<ClientAndServerArguments<Retry>>()},
 };
@@ -251,7 +252,7 @@ constexpr CommandSpec kLoadCommand{
     .keyword = "load",
     .category = CommandCategory::kClients,
     .effect = CommandEffect::kRequest,
-    .summary = _("Starts a workload of client commands at a steady rate."),
+    .description = _("Starts a workload of client commands at a steady rate."),
     .example = "load 200/s for 2s",
     .details = _("RATE is in commands per second. \"load 0/s\" stops the workload. It retries even "
                  "with client-retry off. "

@@ -128,7 +128,7 @@ Status NotExpected(LocalizedText message) {
 constexpr CommandSpec kExpectCommand{
     .keyword = "expect",
     .category = CommandCategory::kChecks,
-    .summary = _("Asserts a condition, and reports the actual state if it does not hold."),
+    .description = _("Asserts a condition, and reports the actual state if it does not hold."),
     .example = "expect log S1 [1 2 4]",
     .details =
         _("expect CONDITION\nexpect log S1 [1 2 4] compares terms; [1:x=1 2:noop] also compares "

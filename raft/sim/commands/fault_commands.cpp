@@ -95,7 +95,7 @@ static Arguments CrashArguments(Crash& crash) {
 constexpr CommandSpec kCrashCommand{
     .keyword = "crash",
     .category = CommandCategory::kFaults,
-    .summary =
+    .description =
         _("Crashes a server. It loses its volatile state, and messages in flight to it are lost."),
     .example = "crash S3",
     .details =
@@ -131,7 +131,8 @@ Status Crash::Do(Simulation& sim) const {
 constexpr CommandSpec kStopCommand{
     .keyword = "stop",
     .category = CommandCategory::kFaults,
-    .summary = _("Shuts a server down gracefully. To the other servers, that looks like a crash."),
+    .description =
+        _("Shuts a server down gracefully. To the other servers, that looks like a crash."),
     .example = "stop S1",
     .forms = {Form<ServerArgument<StopServer>>()},
 };
@@ -147,7 +148,7 @@ Status StopServer::Do(Simulation& sim) const {
 constexpr CommandSpec kRestartCommand{
     .keyword = "restart",
     .category = CommandCategory::kFaults,
-    .summary = _("Restarts a crashed server from its persistent state."),
+    .description = _("Restarts a crashed server from its persistent state."),
     .example = "restart S3",
     .forms = {Form<ServerArgument<Restart>>()},
 };
@@ -168,7 +169,7 @@ Status Restart::Do(Simulation& sim) const {
 constexpr CommandSpec kPauseCommand{
     .keyword = "pause",
     .category = CommandCategory::kFaults,
-    .summary =
+    .description =
         _("Pauses a server's process, as a long garbage collection would. It keeps its state."),
     .example = "pause S2",
     .details =
@@ -195,7 +196,7 @@ Status Pause::Do(Simulation& sim) const {
 constexpr CommandSpec kResumeCommand{
     .keyword = "resume",
     .category = CommandCategory::kFaults,
-    .summary = _("Resumes a paused server."),
+    .description = _("Resumes a paused server."),
     .example = "resume S2",
     .forms = {Form<ServerArgument<Resume>>()},
 };
@@ -242,7 +243,7 @@ static Arguments CutArguments(Cut& cut) {
 constexpr CommandSpec kCutCommand{
     .keyword = "cut",
     .category = CommandCategory::kFaults,
-    .summary = _("Cuts a link in one or both directions."),
+    .description = _("Cuts a link in one or both directions."),
     .example = "cut S1 -> S2",
     .details = _("A message is lost if the link is cut when it is due to arrive. One end may be a "
                  "client:\n\"cut S1 -> C1\" loses S1's replies to C1. partition and isolate do not "
@@ -263,7 +264,7 @@ static Arguments HealArguments(Heal& heal) {
 constexpr CommandSpec kHealCommand{
     .keyword = "heal",
     .category = CommandCategory::kFaults,
-    .summary = _("Heals one link, one direction of a link, or all links."),
+    .description = _("Heals one link, one direction of a link, or all links."),
     .example = "heal S1 S2",
     .forms = {Form<HealArguments>()},
 };
@@ -305,7 +306,7 @@ static Arguments PartitionArguments(Partition& partition) {
 constexpr CommandSpec kPartitionCommand{
     .keyword = "partition",
     .category = CommandCategory::kFaults,
-    .summary = _("Partitions the network into groups that cannot reach each other."),
+    .description = _("Partitions the network into groups that cannot reach each other."),
     .example = "partition {S1 S2} {S3 S4 S5}",
     .details = _("Links within a group are healed in both directions, and all other links are "
                  "cut.\nA server that is in no group is isolated. One that is created later joins "
@@ -346,7 +347,7 @@ Status Partition::Do(Simulation& sim) const {
 constexpr CommandSpec kIsolateCommand{
     .keyword = "isolate",
     .category = CommandCategory::kFaults,
-    .summary = _("Cuts all links of a server."),
+    .description = _("Cuts all links of a server."),
     .example = "isolate S1",
     .forms = {Form<ServerArgument<Isolate>>()},
 };
@@ -370,7 +371,7 @@ static Arguments LatencyArguments(SetLinkLatency& command) {
 constexpr CommandSpec kLatencyCommand{
     .keyword = "latency",
     .category = CommandCategory::kFaults,
-    .summary = _("Sets the latency of one link, in both directions."),
+    .description = _("Sets the latency of one link, in both directions."),
     .example = "latency S1 S2 20ms..40ms",
     .forms = {Form<LatencyArguments>()},
 };
@@ -391,7 +392,7 @@ static Arguments LossArguments(SetLinkLoss& command) {
 constexpr CommandSpec kLossCommand{
     .keyword = "loss",
     .category = CommandCategory::kFaults,
-    .summary = _("Sets the message loss rate of one link, in both directions."),
+    .description = _("Sets the message loss rate of one link, in both directions."),
     .example = "loss S1 S2 10%",
     .forms = {Form<LossArguments>()},
 };
@@ -418,7 +419,7 @@ static Arguments BandwidthArguments(SetLinkBandwidth& command) {
 constexpr CommandSpec kBandwidthCommand{
     .keyword = "bandwidth",
     .category = CommandCategory::kFaults,
-    .summary = _("Sets the bandwidth of one link, in both directions."),
+    .description = _("Sets the bandwidth of one link, in both directions."),
     .example = "bandwidth S1 S2 2MB/s",
     .details = _(
         "A message has 100B plus its entries or snapshot chunk. An entry has 100B, or the size "
@@ -450,7 +451,7 @@ static Arguments ClockArguments(SetClockRate& command) {
 constexpr CommandSpec kClockCommand{
     .keyword = "clock",
     .category = CommandCategory::kFaults,
-    .summary = _("Sets the rate of a server's clock, to simulate clock drift."),
+    .description = _("Sets the rate of a server's clock, to simulate clock drift."),
     .example = "clock S2 1.5",
     .details = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
     .forms = {Form<ClockArguments>()},
@@ -475,7 +476,7 @@ static Arguments FsyncArguments(SetServerFsync& command) {
 constexpr CommandSpec kFsyncCommand{
     .keyword = "fsync",
     .category = CommandCategory::kFaults,
-    .summary = _("Sets the disk write latency of one server."),
+    .description = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
     .details = _("A write in progress takes at most the new latency from now."),
     .forms = {Form<FsyncArguments>()},
@@ -505,7 +506,7 @@ static Arguments DiskArguments(SetDiskFault& command) {
 constexpr CommandSpec kDiskCommand{
     .keyword = "disk",
     .category = CommandCategory::kFaults,
-    .summary = _("Makes a server's disk fail, fill up, hang, lose data or recover."),
+    .description = _("Makes a server's disk fail, fill up, hang, lose data or recover."),
     .example = "disk S2 full",
     .details =
         _("FAULT: write-error (the next write fails), full (every write fails), hung (no write "
@@ -552,7 +553,7 @@ constexpr CommandSpec kWipeCommand{
     .keyword = "wipe",
     .category = CommandCategory::kFaults,
     .is_outside_model = true,
-    .summary = _("Erases a server's disk."),
+    .description = _("Erases a server's disk."),
     .example = "wipe S2",
     .details =
         _("A running server crashes first, and \"restart\" starts it with an empty state. A full "

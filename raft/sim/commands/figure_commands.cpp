@@ -133,7 +133,7 @@ constexpr CommandSpec kNoteCommand{
     .keyword = "note",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds an annotation to the next slide, bookmark or render."),
+    .description = _("Adds an annotation to the next slide, bookmark or render."),
     .example = "note log S3 2 \"on a majority\"",
     .details = kAnnotatedDetails,
     .forms = {Form<NoteArguments>()},
@@ -143,7 +143,7 @@ constexpr CommandSpec kArrowCommand{
     .keyword = "arrow",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds arrows to the next slide, bookmark or render."),
+    .description = _("Adds arrows to the next slide, bookmark or render."),
     .example = "arrow log S1 2 to log S3 2",
     .details =
         _("THING: as for note. MESSAGE: a message in flight, like AppendEntries S1 -> S3. Its "
@@ -157,7 +157,7 @@ constexpr CommandSpec kBoxCommand{
     .keyword = "box",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Draws a box around things in the next slide, bookmark or render."),
+    .description = _("Draws a box around things in the next slide, bookmark or render."),
     .example = "box log S1 2..3 log S2 2..3 \"identical\"",
     .details = kAnnotatedDetails,
     .forms = {Form<BoxArguments>()},
@@ -167,7 +167,7 @@ constexpr CommandSpec kBraceCommand{
     .keyword = "brace",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds a brace to the next slide, bookmark or render."),
+    .description = _("Adds a brace to the next slide, bookmark or render."),
     .example = "brace log S3 1..4 \"committed entries\"",
     .details = _("THING: entries, like log S1 2..5, or a time range, like S2 at 100ms..250ms "
                  "or\nS2 at crash:1..election:2, for a "
@@ -179,7 +179,7 @@ constexpr CommandSpec kGroupCommand{
     .keyword = "group",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Shades a set of servers in the next slide, bookmark or render."),
+    .description = _("Shades a set of servers in the next slide, bookmark or render."),
     .example = "group S1 S2 S3 \"a majority\"",
     .details = _("Two groups have different colors, and show which servers they share."),
     .forms = {Form<GroupArguments>()},
@@ -196,7 +196,7 @@ constexpr CommandSpec kFootnoteCommand{
     .keyword = "footnote",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kDisplay,
-    .summary = _("Adds a numbered mark to sequence diagrams, with its text below the figure."),
+    .description = _("Adds a numbered mark to sequence diagrams, with its text below the figure."),
     .example = "footnote S1 at 150ms \"S1 has a majority of the votes.\"",
     .details = _("It appears in every figure whose time range includes TIME."),
     .forms = {Form<FootnoteArguments>()},
@@ -224,7 +224,7 @@ constexpr CommandSpec kNameCommand{
     .keyword = "name",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kFigureStyle,
-    .summary = _("Sets the name under which a server is shown."),
+    .description = _("Sets the name under which a server is shown."),
     .example = "name S1 \"leader\"",
     .details = _("Later commands accept the name too, in quotes unless it is one word. In scripts "
                  "and in drive,\nS1, S2 and so on always mean the first, second and later servers; "
@@ -279,7 +279,7 @@ constexpr CommandSpec kHideCommand{
     .keyword = "hide",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kFigureStyle,
-    .summary = _("Leaves servers, messages or details out of the picture."),
+    .description = _("Leaves servers, messages or details out of the picture."),
     .example = "hide S4 S5",
     .details = _("Hidden servers keep running. MESSAGES: a type, like AppendEntriesReply or "
                  "AppendEntries S1 -> S3.\ncommands: log entries show only their terms. none: "
@@ -320,7 +320,7 @@ constexpr CommandSpec kFieldsCommand{
     .keyword = "fields",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kFigureStyle,
-    .summary = _("Selects the RPC fields that are shown for messages."),
+    .description = _("Selects the RPC fields that are shown for messages."),
     .example = "fields prevLogIndex prevLogTerm success",
     .details =
         _("FIELD, shown by default: term, prevLogIndex, prevLogTerm, entries, leaderCommit, "

@@ -48,7 +48,8 @@ constexpr CommandSpec kBackCommand{
     .keyword = "back",
     .category = CommandCategory::kHistory,
     .effect = CommandEffect::kJump,
-    .summary = _("Steps back by one event, by N events, or to before the last event of a kind."),
+    .description =
+        _("Steps back by one event, by N events, or to before the last event of a kind."),
     .example = "back role",
     .details = kStepDetails,
     .forms = {Form<BackArguments>()},
@@ -97,7 +98,7 @@ constexpr CommandSpec kGotoCommand{
     .keyword = "goto",
     .category = CommandCategory::kHistory,
     .effect = CommandEffect::kJump,
-    .summary = _("Goes to a time, an event or a bookmark without changing the history."),
+    .description = _("Goes to a time, an event or a bookmark without changing the history."),
     .example = "goto 412.6ms",
     .details =
         _("At TIME, everything due up to and including that time has happened. \"start\" is "
@@ -117,7 +118,7 @@ static Arguments BranchArguments(MakeBranch& command) {
 constexpr CommandSpec kBranchCommand{
     .keyword = "branch",
     .category = CommandCategory::kHistory,
-    .summary = _("Starts a new branch here and switches to it. The existing branch is kept."),
+    .description = _("Starts a new branch here and switches to it. The existing branch is kept."),
     .example = "branch what-if",
     .details =
         _("An action in the past starts a branch automatically, with a name like branch-2. A "
@@ -135,7 +136,7 @@ constexpr CommandSpec kSwitchCommand{
     .keyword = "switch",
     .category = CommandCategory::kHistory,
     .effect = CommandEffect::kJump,
-    .summary = _("Switches to another branch."),
+    .description = _("Switches to another branch."),
     .example = "switch main",
     .details = _("Goes to the position last visited on that branch, or else to its end."),
     .forms = {Form<SwitchArguments>()},
@@ -150,7 +151,7 @@ static Arguments RenameArguments(RenameBranch& command) {
 constexpr CommandSpec kRenameCommand{
     .keyword = "rename",
     .category = CommandCategory::kHistory,
-    .summary = _("Renames the current branch."),
+    .description = _("Renames the current branch."),
     .example = "rename no-heartbeats",
     .details = kNameLengthDetails,
     .forms = {Form<RenameArguments>()},
@@ -165,7 +166,7 @@ static Arguments PruneArguments(PruneBranch& command) {
 constexpr CommandSpec kPruneCommand{
     .keyword = "prune",
     .category = CommandCategory::kHistory,
-    .summary = _("Deletes a branch that has no child branches."),
+    .description = _("Deletes a branch that has no child branches."),
     .example = "prune what-if",
     .forms = {Form<PruneArguments>()},
 };
@@ -180,7 +181,7 @@ static Arguments BookmarkArguments(SetBookmark& command) {
 constexpr CommandSpec kBookmarkCommand{
     .keyword = "bookmark",
     .category = CommandCategory::kHistory,
-    .summary = _("Adds a bookmark at the current position."),
+    .description = _("Adds a bookmark at the current position."),
     .example = "bookmark \"the split vote\"",
     .details = _("A name may have up to 60 characters. In a figure, the title stands above the "
                  "bookmark's panel,\nin place of the name, and the caption below it."),
@@ -204,7 +205,7 @@ static Arguments UnmarkArguments(RemoveBookmark& command) {
 constexpr CommandSpec kUnmarkCommand{
     .keyword = "unmark",
     .category = CommandCategory::kHistory,
-    .summary = _("Deletes a bookmark."),
+    .description = _("Deletes a bookmark."),
     .example = "unmark \"the split vote\"",
     .forms = {Form<UnmarkArguments>()},
 };
@@ -215,7 +216,7 @@ constexpr CommandSpec kUndoCommand{
     .keyword = "undo",
     .category = CommandCategory::kHistory,
     .effect = CommandEffect::kJump,
-    .summary = _("Undoes the last action by going to the position just before it."),
+    .description = _("Undoes the last action by going to the position just before it."),
     .example = "undo",
     .details = _("From an earlier position, it undoes the action without moving."),
     .forms = {Form<NoArguments<Undo>>()},
@@ -225,7 +226,7 @@ constexpr CommandSpec kRedoCommand{
     .keyword = "redo",
     .category = CommandCategory::kHistory,
     .effect = CommandEffect::kJump,
-    .summary = _("Redoes the action that was last undone."),
+    .description = _("Redoes the action that was last undone."),
     .example = "redo",
     .forms = {Form<NoArguments<Redo>>()},
 };

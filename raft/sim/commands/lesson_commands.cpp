@@ -44,7 +44,7 @@ constexpr CommandSpec kSayCommand{
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
     .is_unrestricted = true,
-    .summary = _("Shows a caption or a lesson step."),
+    .description = _("Shows a caption or a lesson step."),
     .example = "say \"S1 will time out first.\"",
     .details = _(
         "A string after a language code, such as zh, is the translation into that language.\n"
@@ -69,7 +69,7 @@ Status Say::Do(Simulation& sim) const {
 constexpr CommandSpec kPauseHereCommand{
     .keyword = "pause-here",
     .category = CommandCategory::kTeaching,
-    .summary = _("Pauses playback."),
+    .description = _("Pauses playback."),
     .example = "pause-here",
     .forms = {Form<NoArguments<PauseHere>>()},
 };
@@ -84,7 +84,7 @@ constexpr CommandSpec kShowCommand{
     .keyword = "show",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kDisplay,
-    .summary = _("Shows these parts of the lesson screen and hides all others."),
+    .description = _("Shows these parts of the lesson screen and hides all others."),
     .example = "show ring timers",
     .details =
         _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
@@ -106,7 +106,7 @@ constexpr CommandSpec kFocusCommand{
     .keyword = "focus",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Highlights servers, entries or messages until the next step."),
+    .description = _("Highlights servers, entries or messages until the next step."),
     .example = "focus S3",
     .details = _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries "
                  "S1 -> S3."),
@@ -126,7 +126,7 @@ constexpr CommandSpec kLessonLinkCommand{
     .keyword = "link",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds a link below the next step. Clicking it runs the given command."),
+    .description = _("Adds a link below the next step. Clicking it runs the given command."),
     .example = "link \"What is a crash?\" types \"help crash\"",
     .details = _("A LINE such as \"#figure-8\" opens that built-in lesson or scenario."),
     .forms = {Form<LessonLinkArguments>()},
@@ -162,7 +162,7 @@ static Arguments SlideArguments(SlideTitle& slide) {
 constexpr CommandSpec kSlideCommand{
     .keyword = "slide",
     .category = CommandCategory::kTeaching,
-    .summary = _("Sets the slide title of the following steps."),
+    .description = _("Sets the slide title of the following steps."),
     .example = "slide \"Leader election\"",
     .details = _("In exported slides and in Present mode, these steps show only the parts that "
                  "show names.\nWith view, they show that view instead of the cluster and the logs."
@@ -175,8 +175,8 @@ constexpr CommandSpec kPointCommand{
     .keyword = "point",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds an item to a text slide. The items replace the picture until the next "
-                 "slide."),
+    .description = _("Adds an item to a text slide. The items replace the picture until the next "
+                     "slide."),
     .example = "point \"Election Safety: A term has at most one leader.\"",
     .details = _("If every item begins with a short heading and a colon, they form a table."),
     .forms = {Form<TextArgument<SlidePoint>>()},
@@ -186,7 +186,7 @@ constexpr CommandSpec kSpeakerNoteCommand{
     .keyword = "speaker-note",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kPageDetail,
-    .summary = _("Adds a paragraph to the speaker notes of the next step's slide."),
+    .description = _("Adds a paragraph to the speaker notes of the next step's slide."),
     .example = "speaker-note \"Let the class vote first.\"",
     .forms = {Form<TextArgument<SpeakerNote>>()},
 };
@@ -203,7 +203,7 @@ constexpr CommandSpec kAskCommand{
     .keyword = "ask",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .summary = _("Asks a question. Its choices follow."),
+    .description = _("Asks a question. Its choices follow."),
     .example = "ask \"Who wins?\"",
     .details =
         _("With all, several choices may be right, and the student must select exactly those.\n"
@@ -277,7 +277,7 @@ static Arguments ChoiceArguments(Choice& choice) {
 constexpr CommandSpec kChoiceCommand{
     .keyword = "choice",
     .category = CommandCategory::kTeaching,
-    .summary = _("Adds a choice to the preceding question: text, or something to click."),
+    .description = _("Adds a choice to the preceding question: text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
     .details =
         _("A choice ends the question, after its scene or text. Only a click that is half, or "
@@ -310,7 +310,7 @@ constexpr CommandSpec kTaskCommand{
     .keyword = "task",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .summary =
+    .description =
         _("Lets the student act until a condition holds. The lines up to done are the solution."),
     .example = "task \"Make S5 the leader.\" until leader S5",
     .details = kConditionDetails,
@@ -327,7 +327,8 @@ constexpr CommandSpec kActCommand{
     .keyword = "act",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .summary = _("Asks the student to perform the action on the next line, and marks its target."),
+    .description =
+        _("Asks the student to perform the action on the next line, and marks its target."),
     .example = "act \"Crash the leader, S3.\"",
     .details =
         _("Continue performs the action too. The step is not graded, and videos and exported "
@@ -340,7 +341,7 @@ constexpr CommandSpec kActCommand{
 constexpr CommandSpec kHintCommand{
     .keyword = "hint",
     .category = CommandCategory::kTeaching,
-    .summary = _("Adds a hint to the preceding task, shown on request."),
+    .description = _("Adds a hint to the preceding task, shown on request."),
     .example = "hint \"Whose time runs out first?\"",
     .forms = {Form<TextArgument<Hint>>()},
 };
@@ -355,7 +356,7 @@ static Arguments OfferArguments(OptionButton& offer) {
 constexpr CommandSpec kOfferCommand{
     .keyword = "offer",
     .category = CommandCategory::kTeaching,
-    .summary = _("Adds a button to the preceding task that changes one option."),
+    .description = _("Adds a button to the preceding task that changes one option."),
     .example = "offer \"Wait longer\" set election-timeout 1s..2s",
     .details = _("The text after \"says\" explains why this setting does not solve the task."),
     .forms = {Form<OfferArguments>()},
@@ -367,7 +368,7 @@ constexpr CommandSpec kBeCommand{
     .keyword = "be",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .summary = _("Lets the student reply to each message on behalf of a server, up to done."),
+    .description = _("Lets the student reply to each message on behalf of a server, up to done."),
     .example = "be S3",
     .forms = {Form<ServerArgument<PlayAsServer>>()},
 };
@@ -382,7 +383,7 @@ constexpr CommandSpec kDoneCommand{
     .keyword = "done",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .summary = _("Ends a task or be block. The task's condition must hold here."),
+    .description = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
     .details = _("The text after \"says\" is shown to the student who has solved the task."),
     .forms = {Form<DoneArguments>()},
@@ -399,7 +400,7 @@ static Arguments RenderArguments(RenderCommand& render) {
 constexpr CommandSpec kRenderCommand{
     .keyword = "render",
     .category = CommandCategory::kTeaching,
-    .summary =
+    .description =
         _("Exports an image or a video here when raftarium render (desktop only) runs the script."),
     .example = "render \"logs.pdf --figure logs --width 88.9mm\"",
     .details = _("See raftarium render --help for the options. Put 'single quotes' around values "
@@ -417,8 +418,9 @@ static Arguments SceneArguments(Scene& scene) {
 constexpr CommandSpec kSceneCommand{
     .keyword = "scene",
     .category = CommandCategory::kTeaching,
-    .summary = _("Starts a scene, which plays only if a choice refers to it. Scenes go at the end "
-                 "of a script."),
+    .description =
+        _("Starts a scene, which plays only if a choice refers to it. Scenes go at the end "
+          "of a script."),
     .example = "scene \"say yes\"",
     .details = _("A scene continues from the question's state, unless it starts with cluster. "
                  "Afterwards, the\nquestion shows its answer."),

@@ -27,7 +27,7 @@ static Arguments ServerAndCountArguments(Struct& command) {
 constexpr CommandSpec kTickCommand{
     .keyword = "tick",
     .category = CommandCategory::kManualControl,
-    .summary = _("Advances a server's clock by N ticks; requires \"set clock manual\"."),
+    .description = _("Advances a server's clock by N ticks; requires \"set clock manual\"."),
     .example = "tick S1 12",
     .details = _("\"set tick 1ms\" sets the duration of a tick."),
     .forms = {Form<ServerAndCountArguments<TickServer>>()},
@@ -89,7 +89,7 @@ static Arguments TimerArguments(SetFixedTimeout& timer) {
 constexpr CommandSpec kTimerCommand{
     .keyword = "timer",
     .category = CommandCategory::kManualControl,
-    .summary = _(
+    .description = _(
         "Fixes a server's election timeout without resetting its timer; \"random\" reverts this."),
     .example = "timer S1 12ms",
     .forms = {Form<TimerArguments>()},
@@ -110,7 +110,8 @@ Status SetFixedTimeout::Do(Simulation& sim) const {
 constexpr CommandSpec kPersistCommand{
     .keyword = "persist",
     .category = CommandCategory::kManualControl,
-    .summary = _("Completes a server's pending disk writes; for use with \"set persist manual\"."),
+    .description =
+        _("Completes a server's pending disk writes; for use with \"set persist manual\"."),
     .example = "persist S1",
     .forms = {Form<ServerArgument<PersistNow>>()},
 };
@@ -132,7 +133,7 @@ Status PersistNow::Do(Simulation& sim) const {
 constexpr CommandSpec kApplyCommand{
     .keyword = "apply",
     .category = CommandCategory::kManualControl,
-    .summary = _("Applies N committed entries; for use with \"set apply manual\"."),
+    .description = _("Applies N committed entries; for use with \"set apply manual\"."),
     .example = "apply S1 2",
     .forms = {Form<ServerAndCountArguments<ApplyNow>>()},
 };
@@ -236,8 +237,8 @@ constexpr CommandSpec kEditCommand{
     .keyword = "edit",
     .category = CommandCategory::kManualControl,
     .is_outside_model = true,
-    .summary = _("Edits the persistent state of a paused or crashed server, and discards its "
-                 "volatile state."),
+    .description = _("Edits the persistent state of a paused or crashed server, and discards its "
+                     "volatile state."),
     .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
     .details =
         _("Give at least one field; the others are unchanged. The server stays paused or "
@@ -414,7 +415,7 @@ constexpr CommandSpec kInjectCommand{
     .keyword = "inject",
     .category = CommandCategory::kManualControl,
     .is_outside_model = true,
-    .summary = _("Injects a handwritten message into a link."),
+    .description = _("Injects a handwritten message into a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
     .details =
         _("The sender need not be a server. The message is held until \"deliver\". Times are "

@@ -148,8 +148,9 @@ static Arguments DeliverRequestArguments(DeliverRequest& deliver) {
 constexpr CommandSpec kDeliverCommand{
     .keyword = "deliver",
     .category = CommandCategory::kMessages,
-    .summary = _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
-                 "client request N."),
+    .description =
+        _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
+          "client request N."),
     .example = "deliver #17",
     .details = kMessageDetails,
     .forms = {Form<SelectorArgument<Deliver>>(), Form<DeliverRequestArguments>()},
@@ -182,7 +183,7 @@ Status DeliverRequest::Do(Simulation& sim) const {
 constexpr CommandSpec kDropCommand{
     .keyword = "drop",
     .category = CommandCategory::kMessages,
-    .summary = _("Drops a message."),
+    .description = _("Drops a message."),
     .example = "drop AppendEntries S1 -> S3 all",
     .details = kMessageDetails,
     .forms = {Form<SelectorArgument<Drop>>()},
@@ -210,7 +211,7 @@ Status Drop::Do(Simulation& sim) const {
 constexpr CommandSpec kDuplicateCommand{
     .keyword = "duplicate",
     .category = CommandCategory::kMessages,
-    .summary = _("Duplicates a message."),
+    .description = _("Duplicates a message."),
     .example = "duplicate #17",
     .details = kMessageDetails,
     .forms = {Form<SelectorArgument<Duplicate>>()},
@@ -252,8 +253,9 @@ static Arguments DelayArguments(Delay& delay) {
 constexpr CommandSpec kDelayCommand{
     .keyword = "delay",
     .category = CommandCategory::kMessages,
-    .summary = _("Delays a message by the given duration. With reorder off, later messages between "
-                 "the same servers wait behind it."),
+    .description =
+        _("Delays a message by the given duration. With reorder off, later messages between "
+          "the same servers wait behind it."),
     .example = "delay S1 -> S3 50ms",
     .details = kMessageDetails,
     .forms = {Form<DelayArguments>()},
@@ -281,7 +283,7 @@ Status Delay::Do(Simulation& sim) const {
 constexpr CommandSpec kHoldCommand{
     .keyword = "hold",
     .category = CommandCategory::kMessages,
-    .summary = _("Holds current and future messages that match a filter, or holds timers."),
+    .description = _("Holds current and future messages that match a filter, or holds timers."),
     .example = "hold AppendEntries S1 -> S3",
     .details = kFilterDetails,
     .forms = MessageAndTimerForms<Hold, HoldTimers>(),
@@ -306,7 +308,7 @@ Status HoldTimers::Do(Simulation& sim) const {
 constexpr CommandSpec kReleaseCommand{
     .keyword = "release",
     .category = CommandCategory::kMessages,
-    .summary = _("Releases every hold on messages that the filter covers, or releases timers."),
+    .description = _("Releases every hold on messages that the filter covers, or releases timers."),
     .example = "release S1 -> S3",
     .details = kFilterDetails,
     .forms = MessageAndTimerForms<Release, ReleaseTimers>(),

@@ -40,7 +40,7 @@ Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, No
 constexpr CommandSpec kTimeoutCommand{
     .keyword = "timeout",
     .category = CommandCategory::kProtocol,
-    .summary = _("Makes a server's election timeout expire now."),
+    .description = _("Makes a server's election timeout expire now."),
     .example = "timeout S2",
     .forms = {Form<ServerArgument<FireTimeout>>()},
 };
@@ -69,7 +69,7 @@ static Arguments HeartbeatArguments(SendHeartbeats& command) {
 constexpr CommandSpec kHeartbeatCommand{
     .keyword = "heartbeat",
     .category = CommandCategory::kProtocol,
-    .summary = _("Makes a leader send heartbeats now."),
+    .description = _("Makes a leader send heartbeats now."),
     .example = "heartbeat S1",
     .details = _("With empty, they carry no entries, even for a follower that lacks some."),
     .forms = {Form<HeartbeatArguments>()},
@@ -126,7 +126,7 @@ constexpr CommandSpec kTransferCommand{
     .keyword = "transfer",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Transfers leadership to a server."),
+    .description = _("Transfers leadership to a server."),
     .example = "transfer S3",
     .details = kViaDetails,
     .forms = {Form<TransferArguments>()},
@@ -154,7 +154,7 @@ static Arguments SnapshotArguments(TakeSnapshot& command) {
 constexpr CommandSpec kSnapshotCommand{
     .keyword = "snapshot",
     .category = CommandCategory::kProtocol,
-    .summary = _("Takes a snapshot on a server and compacts its log."),
+    .description = _("Takes a snapshot on a server and compacts its log."),
     .example = "snapshot S2 5",
     .details = _("The snapshot covers the entries up to INDEX (default: all applied entries)."),
     .forms = {Form<SnapshotArguments>()},
@@ -258,7 +258,8 @@ constexpr CommandSpec kAddCommand{
     .keyword = "add",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
+    .description =
+        _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
     .example = "add S6",
     .details = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
                  "catching up.\nA new leader does not continue the promotion; request it "
@@ -274,7 +275,7 @@ constexpr CommandSpec kPromoteCommand{
     .keyword = "promote",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Promotes a learner to a voter once it has caught up."),
+    .description = _("Promotes a learner to a voter once it has caught up."),
     .example = "promote S6",
     .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kPromote>>()},
@@ -284,7 +285,7 @@ constexpr CommandSpec kDemoteCommand{
     .keyword = "demote",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Demotes a voter to a learner."),
+    .description = _("Demotes a voter to a learner."),
     .example = "demote S6 via S1",
     .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kDemote>>()},
@@ -294,7 +295,7 @@ constexpr CommandSpec kRemoveCommand{
     .keyword = "remove",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Removes a server from the configuration."),
+    .description = _("Removes a server from the configuration."),
     .example = "remove S2",
     .details = kChangeDetails,
     .forms = {Form<ChangeOneMemberArguments<ChangeKind::kRemove>>()},
@@ -304,7 +305,7 @@ constexpr CommandSpec kChangeCommand{
     .keyword = "change",
     .category = CommandCategory::kProtocol,
     .effect = CommandEffect::kRequest,
-    .summary = _("Changes the voters to the given set by joint consensus."),
+    .description = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
     .details = _("New voters first catch up as learners, even with \"set catch-up off\".\n\"via\" "
                  "and \"when-ready\" work as they do for \"add\"."),
@@ -475,7 +476,8 @@ constexpr CommandSpec kInjectBugCommand{
     .keyword = "break",
     .category = CommandCategory::kBugs,
     .is_outside_model = true,
-    .summary = _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
+    .description =
+        _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
     .example = "break count-old-terms",
     .details = kBugDetails,
     .forms = {Form<BreakArguments>()},
@@ -484,7 +486,7 @@ constexpr CommandSpec kInjectBugCommand{
 constexpr CommandSpec kRemoveBugCommand{
     .keyword = "fix",
     .category = CommandCategory::kBugs,
-    .summary = _("Removes an injected bug."),
+    .description = _("Removes an injected bug."),
     .example = "fix count-old-terms",
     .details = kBugDetails,
     .forms = {Form<FixArguments>()},

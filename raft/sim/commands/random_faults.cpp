@@ -237,7 +237,7 @@ CommandSpec RandomFaultsSpec() {
     return {
         .keyword = "random-faults",
         .category = CommandCategory::kFaults,
-        .summary = _("Crashes servers and cuts links at random, while a client keeps writing."),
+        .description = _("Crashes servers and cuts links at random, while a client keeps writing."),
         .example = "random-faults",
         .details =
             _("Faults alternate with their repairs, and follow from the seed. The next fault waits "

@@ -46,7 +46,7 @@ static Arguments ClusterArguments(MakeCluster& cluster) {
 constexpr CommandSpec kClusterCommand{
     .keyword = "cluster",
     .category = CommandCategory::kSetUp,
-    .summary =
+    .description =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
     .details = _("Resets the time to 0 and all options to their defaults, which are Figure 2 of "
@@ -91,7 +91,7 @@ static Arguments SeedArguments(SetSeed& command) {
 constexpr CommandSpec kSeedCommand{
     .keyword = "seed",
     .category = CommandCategory::kSetUp,
-    .summary = _("Sets the random seed."),
+    .description = _("Sets the random seed."),
     .example = "seed 42",
     .details = _("After the first event, it applies only to the next cluster."),
     .forms = {Form<SeedArguments>()},
@@ -327,7 +327,7 @@ static Arguments SetArguments(SetOption& option) {
 constexpr CommandSpec kSetCommand{
     .keyword = "set",
     .category = CommandCategory::kSetUp,
-    .summary = _("Sets an option. Most options can be changed at any time."),
+    .description = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
     .details =
         _("A change during a run is safe: all servers switch at the same instant, and leases that "
@@ -470,7 +470,7 @@ constexpr CommandSpec kGivenCommand{
     .keyword = "given",
     .category = CommandCategory::kSetUp,
     .is_outside_model = true,
-    .summary = _("Sets the initial state of a server, before the first event."),
+    .description = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
     .details =
         _("Fields, in any order: term N, vote S1|none, log [ENTRY ...], commit N, snapshot N (the "

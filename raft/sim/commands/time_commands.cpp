@@ -67,7 +67,7 @@ static Arguments RunUntilArguments(RunUntilHolds& run) {
 constexpr CommandSpec kRunCommand{
     .keyword = "run",
     .category = CommandCategory::kTime,
-    .summary = _("Advances virtual time by a duration, or until a condition holds."),
+    .description = _("Advances virtual time by a duration, or until a condition holds."),
     .example = "run until leader within 5s",
     .details = kConditionDetails,
     .forms = {Form<RunForArguments>(), Form<RunUntilArguments>()},
@@ -97,7 +97,7 @@ static Arguments StepArguments(StepOnce& step) {
 constexpr CommandSpec kStepCommand{
     .keyword = "step",
     .category = CommandCategory::kTime,
-    .summary = _(
+    .description = _(
         "Advances by one event, by N events, by one server stage, or to the next event of a kind."),
     .example = "step message",
     .details = kStepDetails,
@@ -131,7 +131,7 @@ static Arguments AtArguments(At& at) {
 constexpr CommandSpec kAtCommand{
     .keyword = "at",
     .category = CommandCategory::kTime,
-    .summary = _("Schedules a command for a virtual time."),
+    .description = _("Schedules a command for a virtual time."),
     .example = "at 250ms crash S3",
     .details = _("It schedules say, cancel, pause-here, expect and the commands that act on a "
                  "running cluster.\n"
@@ -171,7 +171,7 @@ constexpr CommandSpec kCancelCommand{
     .keyword = "cancel",
     .category = CommandCategory::kTime,
     .is_unrestricted = true,
-    .summary = _("Cancels the Nth command that was scheduled with \"at\" or \"when-ready\"."),
+    .description = _("Cancels the Nth command that was scheduled with \"at\" or \"when-ready\"."),
     .example = "cancel 1",
     .forms = {Form<CancelArguments>()},
 };

@@ -33,7 +33,7 @@ static Arguments RecordedArguments(BeginTrace& trace) {
 constexpr CommandSpec kRecordedCommand{
     .keyword = "recorded",
     .category = CommandCategory::kSetUp,
-    .summary = _("Marks this script as an imported trace of another Raft implementation."),
+    .description = _("Marks this script as an imported trace of another Raft implementation."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
     .details =
         _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
@@ -173,7 +173,7 @@ static Arguments SeenArguments(Observation& observation) {
 constexpr CommandSpec kSeenCommand{
     .keyword = "seen",
     .category = CommandCategory::kSetUp,
-    .summary = _("In an imported trace, records what a server reported at this time."),
+    .description = _("In an imported trace, records what a server reported at this time."),
     .example = "seen S1 leader term 4 \"S1 won (run.jsonl:412).\"",
     .details = _("STATE: follower, precandidate, candidate, leader, down, cut, healed. \"reaches\" "
                  "sets the server's\nlinks. \"sends\" records a message with the latency TIME. Its "

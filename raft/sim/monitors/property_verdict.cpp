@@ -87,7 +87,7 @@ void ScriptVerdicts::Add(const Cluster& cluster) {
         cluster.simulation().safety_monitor.violation_count() > cluster.violations().size();
 }
 
-std::vector<LocalizedText> ScriptVerdicts::Summary(Language language, bool stopped_early) const {
+std::vector<LocalizedText> ScriptVerdicts::Sentences(Language language, bool stopped_early) const {
     // The properties with the same verdict and reason share a sentence.
     std::map<std::pair<PropertyVerdict::Kind, std::string>, std::string> groups;
     for (const auto& [property, kind, detail] : verdicts_) {

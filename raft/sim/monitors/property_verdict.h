@@ -41,7 +41,7 @@ class ScriptVerdicts {
     // Call for each cluster, at the end of its run.
     void Add(const Cluster& cluster);
     // Returns a few sentences that say which properties hold, and why the others do not.
-    [[nodiscard]] std::vector<LocalizedText> Summary(Language language, bool stopped_early) const;
+    [[nodiscard]] std::vector<LocalizedText> Sentences(Language language, bool stopped_early) const;
 
   private:
     std::vector<PropertyVerdict> verdicts_ = std::vector<PropertyVerdict>(kPropertyCount);

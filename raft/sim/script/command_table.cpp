@@ -18,7 +18,7 @@ namespace {
 constexpr CommandSpec kBranchesQuery{
     .keyword = "branches",
     .category = CommandCategory::kQuery,
-    .summary = _("Lists all branches and their bookmarks."),
+    .description = _("Lists all branches and their bookmarks."),
     .example = "branches",
     .query_usage = "branches",
 };
@@ -26,8 +26,9 @@ constexpr CommandSpec kBranchesQuery{
 constexpr CommandSpec kExploreQuery{
     .keyword = "explore",
     .category = CommandCategory::kQuery,
-    .summary = _("Runs the model checker: searches all runs from this state, within bounds, for a "
-                 "condition."),
+    .description =
+        _("Runs the model checker: searches all runs from this state, within bounds, for a "
+          "condition."),
     .example = "explore two leaders",
     .details =
         _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
@@ -41,7 +42,7 @@ constexpr CommandSpec kWhyQuery{
     .keyword = "why",
     .category = CommandCategory::kQuery,
     .effect = CommandEffect::kNarration,
-    .summary = _("Explains what caused an event, or what prevents one."),
+    .description = _("Explains what caused an event, or what prevents one."),
     .example = "why 1234",
     .details =
         _("EVENT is an event number. GOAL: leader, S1 leader, stable (a lasting leader), S1 "
@@ -56,7 +57,7 @@ constexpr CommandSpec kReconstructQuery{
     .keyword = "reconstruct",
     .category = CommandCategory::kQuery,
     .effect = CommandEffect::kNarration,
-    .summary =
+    .description =
         _("Tells whether these logs can occur, who can be elected, and which entries are safe."),
     .example = "reconstruct",
     .details =
@@ -72,7 +73,7 @@ constexpr CommandSpec kReconstructQuery{
 constexpr CommandSpec kExperimentQuery{
     .keyword = "experiment",
     .category = CommandCategory::kQuery,
-    .summary = _("Measures times and rates over many runs of new clusters."),
+    .description = _("Measures times and rates over many runs of new clusters."),
     .example = "experiment failover loss 0%,20% runs 100",
     .details =
         _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages "
@@ -92,7 +93,7 @@ constexpr CommandSpec kExperimentQuery{
 constexpr CommandSpec kHelpQuery{
     .keyword = "help",
     .category = CommandCategory::kQuery,
-    .summary = _("Lists the commands, or describes one command or option."),
+    .description = _("Lists the commands, or describes one command or option."),
     .example = "help crash",
     .query_usage = "help [WORD]",
 };
@@ -100,7 +101,7 @@ constexpr CommandSpec kHelpQuery{
 constexpr CommandSpec kCompareQuery{
     .keyword = "compare",
     .category = CommandCategory::kDriveQuery,
-    .summary = _("Shows where two branches diverge and how they differ."),
+    .description = _("Shows where two branches diverge and how they differ."),
     .example = "compare main what-if",
     .details = _("With one name, compares that branch with the current one."),
     .query_usage = "compare NAME [NAME]",
@@ -109,7 +110,7 @@ constexpr CommandSpec kCompareQuery{
 constexpr CommandSpec kStateQuery{
     .keyword = "state",
     .category = CommandCategory::kDriveQuery,
-    .summary = _("Prints the state of the cluster, or of selected servers and entries."),
+    .description = _("Prints the state of the cluster, or of selected servers and entries."),
     .example = "state S3 log 100..200",
     .details = _("If servers are named, omits the other servers, messages, requests and branches."),
     .query_usage = "state [SERVER ...] [log FIRST..LAST|none]",
@@ -118,7 +119,7 @@ constexpr CommandSpec kStateQuery{
 constexpr CommandSpec kEventsQuery{
     .keyword = "events",
     .category = CommandCategory::kDriveQuery,
-    .summary = _("Selects the events that drive includes in its replies."),
+    .description = _("Selects the events that drive includes in its replies."),
     .example = "events role commit last 100",
     .details =
         _("An event must match any of the kinds and any of the servers. \"last N\" keeps only the "
@@ -270,7 +271,8 @@ Command ParseCommand(TokenReader& reader, bool is_scheduled) {
 
 // Returns the entry and the form that suit `command` best. The no-op command has no form.
 static std::pair<const CommandSpec*, const CommandForm*> BestForm(const Command& command) {
-    static constexpr CommandSpec kNoOp{.keyword = "", .category = {}, .summary = {}, .example = ""};
+    static constexpr CommandSpec kNoOp{
+        .keyword = "", .category = {}, .description = {}, .example = ""};
     std::pair<const CommandSpec*, const CommandForm*> best{&kNoOp, nullptr};
     FormMatch best_match = FormMatch::kNone;
     for (const CommandSpec& spec : CommandSpecs()) {

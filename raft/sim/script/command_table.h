@@ -64,7 +64,7 @@ struct CommandSpec {
     // Raft's guarantees do not cover it, so a task forbids it unless its solution uses it.
     bool is_outside_model = false;
     bool is_unrestricted = false;  // May be typed and scheduled, whatever its category and kind.
-    MsgId summary;                 // One sentence.
+    MsgId description;             // One sentence.
     const char* example;           // In the form in which `Print` writes it.
     MsgId details{};               // Further help on the arguments; may be empty.
     // Its argument lists; usually one. A query has them only for what may appear in a script.

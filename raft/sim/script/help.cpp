@@ -74,7 +74,7 @@ std::string OptionsList(Language language) {
     std::string text = kOptionsHead.In(language);
     for (const OptionSpec& spec : kOptions) {
         text += Padded("  " + std::string(spec.name) + " " + DefaultOf(spec), kWidth) +
-                spec.summary.In(language) + "\n";
+                spec.description.In(language) + "\n";
     }
     return text;
 }
@@ -118,7 +118,7 @@ std::string BugsList(Language language) {
 
 std::string HelpOn(const CommandSpec& spec, Language language) {
     const std::string details = spec.details.In(language);
-    std::string text = UsageOf(spec, "\n") + "\n" + spec.summary.In(language) + "\n";
+    std::string text = UsageOf(spec, "\n") + "\n" + spec.description.In(language) + "\n";
     if (!details.empty()) text += details + "\n";
     if (EqualsIgnoreCase(spec.keyword, "set")) text += OptionsList(language);
     if (spec.category == CommandCategory::kBugs) text += BugsList(language);
@@ -130,8 +130,8 @@ std::string HelpOn(const CommandSpec& spec, Language language) {
 
 std::string HelpOn(const OptionSpec& spec, Language language) {
     std::string text = std::string("set ") + spec.name + " VALUE\n";
-    text +=
-        std::string(spec.summary.In(language)) + "\n" + kWrittenAs.In(language) + spec.ValueHint();
+    text += std::string(spec.description.In(language)) + "\n" + kWrittenAs.In(language) +
+            spec.ValueHint();
     if (spec.syntax.kind == OptionKind::kRange) text += kOrSingleDuration.In(language);
     if (spec.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
     if (spec.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
@@ -153,7 +153,8 @@ std::string Help(Language language) {
             text +=
                 std::string(text.empty() ? "" : "\n") + TitleOf(spec.category).In(language) + "\n";
         }
-        text += Padded("  " + std::string(spec.keyword), kWidth) + spec.summary.In(language) + "\n";
+        text +=
+            Padded("  " + std::string(spec.keyword), kWidth) + spec.description.In(language) + "\n";
     }
     return text + kClosing.In(language);
 }
@@ -288,19 +289,19 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     const std::string_view first_word =
         earlier_words.empty() ? std::string_view(word) : earlier_words.front();
     if (const CommandSpec* const spec = FindCommand(first_word)) {
-        completion.description = spec->summary;
+        completion.description = spec->description;
         if (earlier_words.empty()) completion.display_text = partial.head + UsageOf(*spec);
     }
     const bool is_second_word = earlier_words.size() == 1;
     if (const OptionSpec* const spec = FindOption(word);
         spec && is_second_word && EqualsIgnoreCase(first_word, "set")) {
-        completion.description = spec->summary;
+        completion.description = spec->description;
         completion.display_text += " " + spec->ValueHint();
     }
     if (is_second_word && EqualsIgnoreCase(first_word, "help")) {
         const CommandSpec* const topic_spec = FindCommand(word);
         completion.description =
-            topic_spec != nullptr ? topic_spec->summary : FindOption(word)->summary;
+            topic_spec != nullptr ? topic_spec->description : FindOption(word)->description;
     }
     const bool takes_bug = is_second_word && (EqualsIgnoreCase(first_word, "break") ||
                                               EqualsIgnoreCase(first_word, "fix"));

@@ -232,7 +232,7 @@ struct OptionSpec {
     OptionName id;
     OptionField field;
     OptionSyntax syntax;
-    MsgId summary;
+    MsgId description;
     const char* citation = "";  // A section of the dissertation.
 
     // Returns the keywords of a choice, in the order of their values. Empty for any other option.

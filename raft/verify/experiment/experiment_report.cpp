@@ -226,7 +226,7 @@ const TrialResult& WorstRun(Metric metric, const Series& series) {
                                      &TrialResult::spurious_elections);
 }
 
-LocalizedText SummaryOfRun(Metric metric, const TrialResult& run) {
+LocalizedText DescribeTrial(Metric metric, const TrialResult& run) {
     if (run.value == kTimedOutValue) return _("This run timed out.");
     const FormatArg time{"time", MeasuredText(Metric::kFailover, run.value)};
     if (metric == Metric::kAdvice)
@@ -247,7 +247,7 @@ std::string ScriptOfRun(const ExperimentRunner& runner, const Series& series,
     const TrialResult rerun = RunTrial(metric, series.setup, run.seed, &commands);
     commands.emplace_back(
         sim::LessonLink{InEveryLanguage(_("Back to the experiment")), runner.command_line()});
-    commands.emplace_back(sim::Say{SummaryOfRun(metric, rerun)});
+    commands.emplace_back(sim::Say{DescribeTrial(metric, rerun)});
     const LocalizedText title = FormatText(_("Run {n} of an experiment"), {{"n", run.seed}});
     std::string text = "# title: " + title.english() + "\n";
     for (std::size_t i = 1; i < Languages().size(); ++i)

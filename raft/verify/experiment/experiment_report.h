@@ -41,7 +41,7 @@ struct Statistic {
 // Returns the trial with the most spurious elections (`kAdvice`), the lowest throughput
 // (`kThroughput`), or otherwise the highest value.
 [[nodiscard]] const TrialResult& WorstRun(Metric metric, const Series& series);
-[[nodiscard]] LocalizedText SummaryOfRun(Metric metric, const TrialResult& run);
+[[nodiscard]] LocalizedText DescribeTrial(Metric metric, const TrialResult& run);
 // Returns a scenario script that replays `run` and ends with a link back to the experiment.
 [[nodiscard]] std::string ScriptOfRun(const ExperimentRunner& runner, const Series& series,
                                       const TrialResult& run);

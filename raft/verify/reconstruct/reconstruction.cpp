@@ -417,7 +417,7 @@ std::optional<float> Reconstruction::progress() const {
     return search_ ? search_->progress() : 1;
 }
 
-LocalizedText Reconstruction::summary() const {
+LocalizedText Reconstruction::answer_text() const {
     if (answer_ == Answer::kReachable) return _("Reachable: a run of Raft leads to this state.");
     if (goal_.size() == 2 && !added_servers_.empty())
         return _("Possible with a third server, but not in a cluster of only these two.");
@@ -475,7 +475,7 @@ std::vector<KeySection> Reconstruction::Sections() const {
     const auto add = [&](KeySection::Paragraph paragraph) {
         if (!paragraph.text.empty()) sections.back().paragraphs.push_back(std::move(paragraph));
     };
-    add({summary(), answer_ == Answer::kReachable ? &history_ : nullptr});
+    add({answer_text(), answer_ == Answer::kReachable ? &history_ : nullptr});
     for (const sim::BrokenRule& reason : reasons_) {
         add({.text = FormatText(_("{topic}: {text}"),
                                 {{"topic", reason.rule_name}, {"text", reason.explanation}}),

@@ -70,7 +70,7 @@ class Reconstruction : public Job {
 
     [[nodiscard]] Answer answer() const { return answer_; }
     // The answer in a sentence or two, with the limit that was reached if it is `kUnknown`.
-    [[nodiscard]] LocalizedText summary() const;
+    [[nodiscard]] LocalizedText answer_text() const;
     // For `kUnreachable`: servers with which an entered table was found to be reachable, if any.
     [[nodiscard]] const std::vector<sim::GivenServer>& added_servers() const {
         return added_servers_;

@@ -105,11 +105,11 @@ std::string Commands() {
             continue;
         }
         const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
-        text += std::string("\n### ") + row.keyword + "\n\n" + row.summary.english() + "\n";
+        text += std::string("\n### ") + row.keyword + "\n\n" + row.description.english() + "\n";
         std::string help = ScriptHelp(row.keyword);
         help = help.substr(0, help.find("\n" + OptionUsage(row.keyword)));
-        const std::string summary = row.summary.english();
-        text += Block("text", help.replace(help.find(summary), summary.size(), ""));
+        const std::string description = row.description.english();
+        text += Block("text", help.replace(help.find(description), description.size(), ""));
     }
     return text;
 }
@@ -118,9 +118,9 @@ std::string Options() {
     std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n";
     for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
         const std::string help = ScriptHelp(row.name);
-        const std::string summary = row.summary.english();
-        text += std::string("\n### set ") + row.name + "\n\n" + summary + "\n";
-        const std::string head = OptionUsage(row.name) + summary + "\n";
+        const std::string description = row.description.english();
+        text += std::string("\n### set ") + row.name + "\n\n" + description + "\n";
+        const std::string head = OptionUsage(row.name) + description + "\n";
         text += Block("text", help.substr(help.find(head) + head.size()));
     }
     return text;

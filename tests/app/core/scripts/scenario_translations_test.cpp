@@ -1,6 +1,7 @@
 // Tests the Chinese translation of the built-in scenarios.
 //
-// Every title, summary and narration line must be translated, with the same servers and numbers.
+// Every title, description and narration line must be translated, with the same servers and
+// numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -57,15 +58,15 @@ Tokens PeersIn(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("scenario texts: every title and summary is translated into Chinese") {
+TEST_CASE("scenario texts: every title and description is translated into Chinese") {
     std::set<std::string> titles;
     for (const raft::course::Scenario& scenario : core::Scenarios()) {
         INFO(scenario.id);
         CheckChinese(scenario.title.In(kChinese));
-        CheckChinese(scenario.summary.In(kChinese));
+        CheckChinese(scenario.description.In(kChinese));
         CHECK(titles.insert(scenario.title.In(kChinese)).second);
-        for (const std::string& name : NamesIn(scenario.summary.english())) {
-            CHECK_MESSAGE(NamesIn(scenario.summary.In(kChinese)).contains(name), name);
+        for (const std::string& name : NamesIn(scenario.description.english())) {
+            CHECK_MESSAGE(NamesIn(scenario.description.In(kChinese)).contains(name), name);
         }
     }
 }

@@ -95,7 +95,7 @@ void CheckGivenStates(const std::vector<Script::Line>& lines) {
 
 }  // namespace
 
-TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table") {
+TEST_CASE("scenarios: each has a title, a description and rows of the coverage table") {
     const std::regex row("[A-F][0-9]+|[a-z-]+");
     const std::regex row_or_belief("[A-FM][0-9]+|[a-z-]+");
     REQUIRE_FALSE(core::Scenarios().empty());
@@ -103,7 +103,7 @@ TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table
     for (const raft::course::Scenario& scenario : core::Scenarios()) {
         INFO(scenario.id);
         CHECK(scenario.title.english() != scenario.id);
-        CHECK_FALSE(scenario.summary.empty());
+        CHECK_FALSE(scenario.description.empty());
         REQUIRE_FALSE(scenario.topic_and_misconception_codes.empty());
         CHECK(std::regex_match(scenario.topic_and_misconception_codes.front(), row));
         const std::regex& allowed = scenario.lesson_number.empty() ? row : row_or_belief;
@@ -232,7 +232,7 @@ TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its
     CHECK(tried >= 24);
 }
 
-TEST_CASE("scenarios: a script's header comments give its title, topics and summary") {
+TEST_CASE("scenarios: a script's header comments give its title, topics and description") {
     const raft::course::Scenario scenario = raft::course::ReadScenario("x",
                                                                        "# title: A title\n"
                                                                        "# title-zh: 标题\n"
@@ -249,13 +249,13 @@ TEST_CASE("scenarios: a script's header comments give its title, topics and summ
     CHECK(scenario.title.english() == "A title");
     CHECK(scenario.title.In(kChinese) == "标题");
     CHECK(scenario.topic_and_misconception_codes == std::vector<std::string>{"A1", "B2"});
-    CHECK(scenario.summary.english() == "It says more here.");
-    CHECK(scenario.summary.In(kChinese) == "先说一句，再说一句 S1。");
+    CHECK(scenario.description.english() == "It says more here.");
+    CHECK(scenario.description.In(kChinese) == "先说一句，再说一句 S1。");
     const raft::course::Scenario plain =
         raft::course::ReadScenario("plain", "# about: It says\nseed 1\n");
     CHECK(plain.title.english() == "plain");
     CHECK(plain.title.In(kChinese) == "plain");
-    CHECK(plain.summary.In(kChinese) == "It says");
+    CHECK(plain.description.In(kChinese) == "It says");
 }
 
 TEST_CASE("scenarios: the chapters list each demonstration once, in topic order") {

@@ -341,7 +341,7 @@ TEST_CASE("decisions: a harmless wrong decision is a violation only in a checked
         CHECK(cluster.violations()[0].detail.english().substr(3) == problem);
         ScriptVerdicts verdicts;
         verdicts.Add(cluster);
-        CHECK(verdicts.Summary(Language{}, false).back().english() ==
+        CHECK(verdicts.Sentences(Language{}, false).back().english() ==
               "Violated: Rule Conformance.");
     }
 }
@@ -354,7 +354,7 @@ TEST_CASE("decisions: the check is incomplete once a script forges a state or a 
         CHECK(IncompleteChecks(cluster).size() == 1);
         ScriptVerdicts verdicts;
         verdicts.Add(cluster);
-        const std::string verdict = verdicts.Summary(Language{}, false).back().english();
+        const std::string verdict = verdicts.Sentences(Language{}, false).back().english();
         CHECK(verdict.starts_with("Not checked, because"));
         CHECK(verdict.ends_with(": Rule Conformance."));
         DoAll(cluster, "cluster 3; " + forgery);

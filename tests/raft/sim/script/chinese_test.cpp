@@ -284,11 +284,11 @@ TEST_CASE("chinese: the help explains every command and every option") {
         const auto help = Help(row.keyword, kChinese);
         REQUIRE(help.has_value());
         CHECK(help->starts_with(UsageOf(row, "\n")));
-        CHECK(all.find(row.summary.In(kChinese)) != std::string::npos);
-        CHECK(help->find(row.summary.In(kChinese)) != std::string::npos);
-        CHECK(std::string(row.summary.In(kChinese)).ends_with("。"));
+        CHECK(all.find(row.description.In(kChinese)) != std::string::npos);
+        CHECK(help->find(row.description.In(kChinese)) != std::string::npos);
+        CHECK(std::string(row.description.In(kChinese)).ends_with("。"));
         CHECK_FALSE(LacksCjkSpacing(*help));
-        CheckChinese(row.summary);
+        CheckChinese(row.description);
         if (!row.details.empty()) CheckChinese(row.details);
         CHECK(help->find(std::string("示例：") + row.example) != std::string::npos);
     }
@@ -297,9 +297,9 @@ TEST_CASE("chinese: the help explains every command and every option") {
         const auto help = Help(row.name, kChinese);
         REQUIRE(help.has_value());
         CHECK(help->find("默认值：") != std::string::npos);
-        CHECK(help->find(row.summary.In(kChinese)) != std::string::npos);
+        CHECK(help->find(row.description.In(kChinese)) != std::string::npos);
         CHECK_FALSE(LacksCjkSpacing(*help));
-        CheckChinese(row.summary);
+        CheckChinese(row.description);
     }
     CHECK_FALSE(Help("frobnicate", kChinese).has_value());
 }

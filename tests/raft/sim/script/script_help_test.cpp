@@ -39,10 +39,10 @@ TEST_CASE("help: every command is listed, explained, and shown in an example tha
         const auto help = Help(word);
         REQUIRE(help);
         CHECK(help->starts_with(word));
-        CHECK(Contains(*help, row.summary.english()));
+        CHECK(Contains(*help, row.description.english()));
         CHECK(Contains(*help, std::string("Example: ") + row.example));
         CHECK(UsageOf(row).starts_with(word));
-        CHECK(std::string(row.summary.english()).ends_with('.'));
+        CHECK(std::string(row.description.english()).ends_with('.'));
 
         if (row.is_query()) continue;
         const auto parsed = ParseLine(row.example);
@@ -171,13 +171,13 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     REQUIRE(crash.size() >= 1);
     CHECK(crash[0].line == "crash ");
     CHECK(crash[0].display_text == "crash SERVER [at STAGE] [torn]");
-    CHECK(crash[0].description == FindCommand("crash")->summary);
+    CHECK(crash[0].description == FindCommand("crash")->description);
 
     const auto server = Suggest("crash S3");
     CHECK(server.empty());
     CHECK(Suggest("crash ")[2].line == "crash S3 ");
     CHECK(Suggest("crash ")[2].display_text == "crash S3");
-    CHECK(Suggest("crash ")[2].description == FindCommand("crash")->summary);
+    CHECK(Suggest("crash ")[2].description == FindCommand("crash")->description);
     CHECK(Suggest("crash S3 at pers")[0].line == "crash S3 at persist ");
     CHECK(Suggest("und")[0].line == "undo");
 
@@ -185,7 +185,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     REQUIRE(option.size() >= 1);
     CHECK(option[0].line == "set heartbeat ");
     CHECK(option[0].display_text == "set heartbeat 50ms");
-    CHECK(option[0].description == FindOption("heartbeat")->summary);
+    CHECK(option[0].description == FindOption("heartbeat")->description);
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
     CHECK(Suggest("break read-o")[0].line == "break read-own-state ");

@@ -552,7 +552,7 @@ TEST_CASE("answer key: a table that needs more servers says so, and leads with t
         job.Finish();
         INFO(job.Report(Language::kEnglish));
         CHECK(job.answer() == Reconstruction::Answer::kUnreachable);
-        CHECK(job.summary().english().starts_with(summary));
+        CHECK(job.answer_text().english().starts_with(summary));
         CHECK(job.added_servers().size() == added_count);
     }
 }

@@ -250,7 +250,7 @@ TEST_CASE("reconstruct: a limit, an unsupported state or a cancellation gives no
     CHECK_FALSE(job.done());
     CHECK(job.progress() < 1);
     job.Cancel();
-    CHECK(job.summary().english() == "Unknown. The search was canceled.");
+    CHECK(job.answer_text().english() == "Unknown. The search was canceled.");
     CHECK(job.history().script().empty());
     CHECK(job.entries().fates.empty());
 }
