@@ -100,7 +100,8 @@ void SetWindowIcon(GLFWwindow* window) {
     glfwSetWindowIcon(window, 1, &image);
 }
 
-// Sets `ui.is_window_maximized` if the window should be. Under Wayland, `WindowPlacer` does that.
+// Sets `ui.settings.is_window_maximized` if the window should be. Under Wayland, `WindowPlacer`
+// does that.
 Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui) {
     glfwSetErrorCallback(OnGlfwError);
     // GLFW would otherwise try Wayland first, whose library prints an error if there is no session.
@@ -120,7 +121,7 @@ Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui)
     glfwWindowHintString(GLFW_X11_CLASS_NAME, "Raftarium");
     // A full-screen slide would otherwise be minimized when another window gets the focus.
     glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
-    const WindowPlace place = FirstWindowPlace(ui.window_size);
+    const WindowPlace place = FirstWindowPlace(ui.settings.window_size);
     Area area = place.area;
     if (options.size) area = {area.x, area.y, options.size->width, options.size->height};
     // Windows keeps the window's apparent size when it moves to another monitor. It does not place
@@ -133,8 +134,9 @@ Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui)
         glfwSetWindowMonitor(window.get(), nullptr, area.x, area.y, area.width, area.height,
                              GLFW_DONT_CARE);
     }
-    if (!options.size && place.is_maximized) ui.is_window_maximized = true;
-    if (!options.size && ui.is_window_maximized && !IsWayland()) glfwMaximizeWindow(window.get());
+    if (!options.size && place.is_maximized) ui.settings.is_window_maximized = true;
+    if (!options.size && ui.settings.is_window_maximized && !IsWayland())
+        glfwMaximizeWindow(window.get());
     SetWindowIcon(window.get());
     glfwShowWindow(window.get());
     glfwMakeContextCurrent(window.get());
@@ -239,7 +241,7 @@ class WindowPlacer {
     // `has_given_size`: the command line has set a size, which is only for this launch.
     WindowPlacer(GLFWwindow* main_window, views::UiState& ui, bool has_given_size)
         : main_window_(main_window), ui_(ui), has_given_size_(has_given_size) {
-        if (IsWayland() && ui.is_window_maximized && !has_given_size)
+        if (IsWayland() && ui.settings.is_window_maximized && !has_given_size)
             frames_until_maximized_ = kFramesBeforeResize;
     }
 
@@ -276,9 +278,10 @@ class WindowPlacer {
         if (has_given_size_ || glfwGetWindowMonitor(main_window_) != nullptr ||
             IsMinimized(main_window_))
             return;
-        ui_.is_window_maximized = is_maximized();
+        ui_.settings.is_window_maximized = is_maximized();
         const shell::Surface surface = SurfaceOf(main_window_);
-        if (!ui_.is_window_maximized) ui_.window_size = surface.size * (1 / surface.density);
+        if (!ui_.settings.is_window_maximized)
+            ui_.settings.window_size = surface.size * (1 / surface.density);
     }
 
   private:
@@ -287,7 +290,8 @@ class WindowPlacer {
     }
 
     [[nodiscard]] GLFWmonitor* SlideMonitor() const {
-        if (GLFWmonitor* const chosen = MonitorNamed(ui_.slide_monitor_name)) return chosen;
+        if (GLFWmonitor* const chosen = MonitorNamed(ui_.settings.slide_monitor_name))
+            return chosen;
         return IsWayland() ? LikelyProjector() : NextMonitor(MonitorOf(main_window_));
     }
 
@@ -314,12 +318,13 @@ class WindowPlacer {
         GLFWmonitor* const next =
             NextMonitor(MonitorOf(projector != nullptr ? projector : main_window_));
         if (next == nullptr) {
-            ui_.toast_text =
-                _("The screens are mirrored. Extend the desktop instead.").In(ui_.language);
+            ui_.toast_text = _("The screens are mirrored. Extend the desktop instead.")
+                                 .In(ui_.settings.language);
             return;
         }
         // Elsewhere, a single window fills the monitor that it is on.
-        if (projector != nullptr || IsWayland()) ui_.slide_monitor_name = MonitorName(next);
+        if (projector != nullptr || IsWayland())
+            ui_.settings.slide_monitor_name = MonitorName(next);
         projector != nullptr ? PlaceBoth(projector, next) : Fill(next);
     }
 
@@ -338,8 +343,9 @@ class WindowPlacer {
             ui_.toast_text =
                 raft::FormatText(
                     _("To use the other screen, press {keys} and choose Swap screens."),
-                    {{"keys", views::ShortcutLabel(views::Action::kPalette, ui_.language)}})
-                    .In(ui_.language);
+                    {{"keys",
+                      views::ShortcutLabel(views::Action::kPalette, ui_.settings.language)}})
+                    .In(ui_.settings.language);
         }
     }
 
@@ -430,7 +436,7 @@ class ProjectorWindow {
 
     bool Open() {
         glfwWindowHint(GLFW_VISIBLE, GLFW_TRUE);
-        const char* const title = _("Raftarium: projector").In(ui_.language);
+        const char* const title = _("Raftarium: projector").In(ui_.settings.language);
         window_ =
             glfwCreateWindow(kProjectorSize.width, kProjectorSize.height, title, nullptr, nullptr);
         if (window_ == nullptr) return false;
@@ -502,8 +508,8 @@ void WaitForEvents(std::optional<Micros> timeout) {
 std::string WindowTitleOf(const core::Workspace& workspace, const views::UiState& ui) {
     if (ui.screen == views::Screen::kStart) return "Raftarium";
     std::string name = views::WithoutFolder(workspace.watched_path());
-    if (name.empty()) name = workspace.open_script().run->script().title.In(ui.language);
-    if (name.empty()) name = _("Sandbox").In(ui.language);
+    if (name.empty()) name = workspace.open_script().run->script().title.In(ui.settings.language);
+    if (name.empty()) name = _("Sandbox").In(ui.settings.language);
     return name + " – Raftarium";
 }
 
@@ -645,7 +651,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
     views::UiState ui;
     core::SettingsFile settings(core::SettingsPath());
-    if (!settings.Load(ui)) ui.language = LanguageOfLocale();
+    if (!settings.Load(ui)) ui.settings.language = LanguageOfLocale();
     // A second window does not show what the first one does.
     core::StartOptions start = options.start;
     start.starts_afresh = start.starts_afresh || (start.file.empty() && !lock.is_first_instance());
@@ -658,14 +664,15 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!workspace.ok()) return fail(workspace.error());
 
     // Show the start page unless a file was given.
-    if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Screen::kStart);
+    if (ui.settings.show_start_page_at_launch && options.start.file.empty())
+        ui.Open(views::Screen::kStart);
     if (options.start.link) core::ApplyLinkAppearance(*options.start.link, ui);
-    if (options.theme) ui.theme = *options.theme;
-    ui.language = options.language.value_or(ui.language);
+    if (options.theme) ui.settings.theme = *options.theme;
+    ui.settings.language = options.language.value_or(ui.settings.language);
     const auto window = OpenWindow(options, ui);
     if (!window.ok()) return fail(window.error());
     GLFWwindow* const glfw_window = window.value().get();
-    shell::Gui gui(shell::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale,
+    shell::Gui gui(shell::ScaleOf(SurfaceOf(glfw_window)) * ui.settings.user_ui_scale,
                    ChooseRenderer(options.renderer));
     ListenForInput(glfw_window);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {

@@ -55,9 +55,9 @@ struct Dispatcher {
             ui.picture.selected_target = {};
         if (std::holds_alternative<views::Restart>(intent)) {
             // The user's tab stays, instead of the one that the script opens with.
-            const views::ViewKind tab = ui.dock_view;
+            const views::ViewKind tab = ui.settings.dock_view;
             FollowWorkspace(workspace, ui);
-            ui.dock_view = tab;
+            ui.settings.dock_view = tab;
             core::NoteStartOver(ui);
         }
         // The run itself is wanted, and not a tool that was open above it.
@@ -119,7 +119,7 @@ struct Dispatcher {
         const Result<Done> copied = platform.save_figure(workspace.run(), ui, copy.request);
         const raft::LocalizedText message =
             copied.ok() ? _("The image was copied.") : copied.error();
-        ui.toast_text = message.In(ui.language);
+        ui.toast_text = message.In(ui.settings.language);
     }
     void Handle(views::ShowExportFolder /*intent*/) const {
         if (platform.show_folder_of) platform.show_folder_of(ui.last_export_path);

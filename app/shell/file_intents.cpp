@@ -172,7 +172,7 @@ void FileWriter::Handle(const views::PrintSheet& sheet) const {
     const raft::LocalizedText message =
         raft::FormatText(_("Saved as {path}. Open it in a browser to print it."),
                          {{"path", raft::LocalizedText(path)}});
-    ui.toast_text = (written.ok() ? message : written.error()).In(ui.language);
+    ui.toast_text = (written.ok() ? message : written.error()).In(ui.settings.language);
 }
 
 void FileWriter::Handle(views::CancelExport /*intent*/) const {

@@ -30,7 +30,7 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
                     ? _("Resumed where you left off.")
                     : _("Resumed where you left off. Press {key} to restart the lesson."),
                 {{"key", key}})
-                .In(ui.language);
+                .In(ui.settings.language);
     }
 }
 
@@ -63,8 +63,10 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();
     const bool uses_student_names = run.script().use_student_names;
-    if (uses_student_names ? !ui.uses_classroom_names : ui.classroom_names_from_scenario)
-        ui.uses_classroom_names = ui.classroom_names_from_scenario = uses_student_names;
+    if (uses_student_names ? !ui.settings.uses_classroom_names
+                           : ui.settings.classroom_names_from_scenario)
+        ui.settings.uses_classroom_names = ui.settings.classroom_names_from_scenario =
+            uses_student_names;
 }
 
 // Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
@@ -87,8 +89,8 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
     const std::string& view_id = script.dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
-        view && *view != ui.stage_view) {
-        ui.dock_view = *view;
+        view && *view != ui.settings.stage_view) {
+        ui.settings.dock_view = *view;
     }
     ShowOpeningToast(workspace, ui);
 }

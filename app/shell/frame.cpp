@@ -26,7 +26,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     Run& visible = workspace.run();
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
-    visible.document().SetAnimatesSteps(platform.animates_steps && !ui.reduced_motion);
+    visible.document().SetAnimatesSteps(platform.animates_steps && !ui.settings.reduced_motion);
     if (is_covered) visible.lesson().FinishStep();
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     FollowWorkspace(workspace, ui);
@@ -79,14 +79,14 @@ std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& s
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
     AddStep(run, ui, app_state);
     AddFigureCommands(run, ui, app_state);
-    const render::Theme theme = render::MakeTheme(ui.theme);
+    const render::Theme theme = render::MakeTheme(ui.settings.theme);
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
     return views::VideoCaptionText(
         {{.theme = theme, .fonts = fonts, .shows_controls = !ui.bare_layout},
          app_state.history.cluster(),
          app_state,
-         raft::explain::Translator(ui.language, ui.uses_classroom_names,
+         raft::explain::Translator(ui.settings.language, ui.settings.uses_classroom_names,
                                    &app_state.figure_settings->server_names),
          ui,
          intents},

@@ -201,7 +201,7 @@ void MainLoop::NoteLastShown() {
     // The run behind the start page may be one that the user has never seen.
     if (ui_.screen == views::Screen::kRun && workspace_.pending_jobs() == nullptr &&
         !workspace_.load_failure())
-        ui_.last_shown = LastShownOf(workspace_);
+        ui_.settings.last_shown = LastShownOf(workspace_);
 }
 
 void MainLoop::Save() {
@@ -210,7 +210,7 @@ void MainLoop::Save() {
     NoteLastShown();
     settings_.SaveIfDue(ui_, elapsed);
     const raft::LocalizedText notice = settings_.TakeNotice();
-    if (!notice.empty()) ui_.toast_text = notice.In(ui_.language);
+    if (!notice.empty()) ui_.toast_text = notice.In(ui_.settings.language);
     raft::LocalizedText save_error = workspace_.autosaves().error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;
@@ -240,7 +240,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
         // still needs its frames.
         ImGui::GetIO().DisplaySize = render::ToImgui(surface_.size);
     }
-    ui_.scale = ScaleOf(surface_) * ui_.user_ui_scale;
+    ui_.scale = ScaleOf(surface_) * ui_.settings.user_ui_scale;
     if (seconds > 0) ImGui::GetIO().DeltaTime = seconds;
     SetFontDensity(zoom_);
     // The overview of all slides needs the whole window.
@@ -267,7 +267,8 @@ void MainLoop::Draw() {
     constexpr Micros kElapsedMax = raft::sim::kSecond / 2;
     const Micros elapsed = std::min(stopwatch_.Lap(), kElapsedMax);
     settle_frames_left_ = std::max(settle_frames_left_ - 1, 0);
-    zoom_.AnimateTowards(ui_.pointer_zoom, static_cast<float>(elapsed) / 1e6F, ui_.reduced_motion);
+    zoom_.AnimateTowards(ui_.pointer_zoom, static_cast<float>(elapsed) / 1e6F,
+                         ui_.settings.reduced_motion);
     // The frame in which the user asks for a screenshot may still show a menu.
     const bool is_captured = ui_.captures_frame;
     Frame(elapsed, 0);
@@ -296,7 +297,7 @@ void MainLoop::SaveScreenshot(views::PixelSize size) {
         !saved.ok()    ? saved.error()
         : path.empty() ? _("The image was copied.")
                        : raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}});
-    ui_.toast_text = message.In(ui_.language);
+    ui_.toast_text = message.In(ui_.settings.language);
     Wake();
 }
 

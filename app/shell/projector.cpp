@@ -23,7 +23,7 @@ namespace {
 // Returns the scale with which a display of this size is laid out like one of 1920x1080, so that
 // the lecturer and the class see the same picture.
 float SlideScale(const views::UiState& ui, render::Vec2 size) {
-    return ui.user_ui_scale * views::SuggestedScale({1920, 1080}) *
+    return ui.settings.user_ui_scale * views::SuggestedScale({1920, 1080}) *
            std::min(size.x / 1920, size.y / 1080);
 }
 
@@ -115,7 +115,7 @@ bool RunPresenterFrame(Workspace& workspace, views::UiState& ui, const render::U
     if (narration.page_count > 0 && !ui.shows_title_slide) {
         content.slide_number = views::SlideContentOf(narration, {}).number;
         content.notes = PresenterNotes(workspace.saved_run(), content.slide_number > narration.page,
-                                       ui.language);
+                                       ui.settings.language);
     }
     if (content.slide_number < content.slide_count && platform.slide_at)
         content.next_slide = platform.slide_at(workspace.saved_run(), ui, content.slide_number + 1);
@@ -128,17 +128,17 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message) {
     const views::ActionSpec& action = views::SpecOf(views::Action::kPresenterView);
     std::string key = views::ShortcutLabel(action, ui);
     if (key.empty()) {
-        key = views::ShortcutLabel(views::Action::kPalette, ui.language) + " > " +
-              action.title.In(ui.language);
+        key = views::ShortcutLabel(views::Action::kPalette, ui.settings.language) + " > " +
+              action.title.In(ui.settings.language);
     }
-    ui.toast_text = raft::FormatText(message, {{"key", key}}).In(ui.language);
+    ui.toast_text = raft::FormatText(message, {{"key", key}}).In(ui.settings.language);
 }
 
 std::string LinkToSlide(const Run& run, const views::UiState& ui) {
     const core::LoadedScript& script = run.script();
     core::Link link{.page = views::SlideContentOf(run.narration(), {}).number,
-                    .language = ui.language,
-                    .theme = ui.theme};
+                    .language = ui.settings.language,
+                    .theme = ui.settings.theme};
     if (core::FindScenario(script.path_or_id)) {
         link.scenario_id = script.path_or_id;
     } else if (!script.source_text.empty() && script.source_text.size() <= core::kPackedTextMax) {

@@ -14,7 +14,7 @@
 namespace app::shell {
 
 std::string LinkBaseUrl(const views::UiState& ui) {
-    return ui.link_base_url.empty() ? core::SiteUrl() : ui.link_base_url;
+    return ui.settings.link_base_url.empty() ? core::SiteUrl() : ui.settings.link_base_url;
 }
 
 // Opens `Dialog::kQrCode`, or else puts an error in `UiState::toast_text`.
@@ -28,7 +28,7 @@ static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
         ui.toast_text = raft::FormatText(_("The link has {n} characters, too many for a QR code. "
                                            "Use Copy link instead."),
                                          {{"n", link.size()}})
-                            .In(ui.language);
+                            .In(ui.settings.language);
         return;
     }
     const int width = qrcodegen_getSize(code.data());
@@ -44,30 +44,30 @@ static void DeliverLink(core::Link link, LinkMedium medium, views::UiState& ui,
                         const raft::LocalizedText& copied_message) {
     link.base_url = LinkBaseUrl(ui);
     if (link.base_url.empty()) {
-        ui.toast_text = views::kNoSiteAddress.In(ui.language);
+        ui.toast_text = views::kNoSiteAddress.In(ui.settings.language);
         return;
     }
-    link.language = ui.language;
-    link.theme = ui.theme;
+    link.language = ui.settings.language;
+    link.theme = ui.settings.theme;
     const std::string text = core::FormatLink(link);
     if (link.embedded_script.size() > core::kPackedTextMax) {
         ui.toast_text =
             raft::FormatText(
                 _("a link holds at most {most} bytes of script; save the script as a file instead"),
                 {{"most", core::kPackedTextMax}})
-                .In(ui.language);
+                .In(ui.settings.language);
         return;
     }
     if (text.size() > core::kLinkLengthMax) {
         ui.toast_text = raft::FormatText(_("the link would have {n} characters, but the limit is "
                                            "{most}; save the run as a script instead"),
                                          {{"n", text.size()}, {"most", core::kLinkLengthMax}})
-                            .In(ui.language);
+                            .In(ui.settings.language);
         return;
     }
     if (medium == LinkMedium::kQrCode) return ShowAsQrCode(text, ui);
     ImGui::SetClipboardText(text.c_str());
-    ui.toast_text = copied_message.In(ui.language);
+    ui.toast_text = copied_message.In(ui.settings.language);
 }
 
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
@@ -76,12 +76,12 @@ void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
             ? Result<core::Link>(core::Link{.experiment_arguments = ui.experiment_arguments})
             : LinkToCurrentState(run);
     if (!link_result.ok()) {
-        ui.toast_text = link_result.error().In(ui.language);
+        ui.toast_text = link_result.error().In(ui.settings.language);
         return;
     }
     core::Link& link = link_result.value();
     if (!HasLessonLayout(run.script().kind) && ui.screen != views::Screen::kExperiments)
-        link.main_view = ui.stage_view;
+        link.main_view = ui.settings.stage_view;
     if (ui.screen == views::Screen::kExperiments)
         return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
     // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.

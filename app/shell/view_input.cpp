@@ -112,8 +112,9 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
             if (!platform.preview_figure) return {};
             return platform.preview_figure(run, ui, request);
         },
-        .panel_at = [&](auto at, const auto& name) { return PanelAt(run, at, name, ui.language); },
-        .summary_figure = [&] { return SummaryFigureOf(run, ui.language); },
+        .panel_at = [&](auto at,
+                        const auto& name) { return PanelAt(run, at, name, ui.settings.language); },
+        .summary_figure = [&] { return SummaryFigureOf(run, ui.settings.language); },
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .can_write_pdf = platform.can_write_pdf,
@@ -190,14 +191,14 @@ void AddEarlierCluster(Run& run, views::AppState& app_state) {
 void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state) {
     ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
     const std::size_t line_count = SettingsLineCount(run);
-    if (figure.document_id != run.document().id() || figure.language != ui.language ||
+    if (figure.document_id != run.document().id() || figure.language != ui.settings.language ||
         figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
         const raft::sim::Script& script = run.script().script;
         figure = {run.document().id(),
-                  ui.language,
+                  ui.settings.language,
                   line_count,
                   run.lesson().has_left_page(),
-                  FigureSettingsHere(run, ui.language),
+                  FigureSettingsHere(run, ui.settings.language),
                   std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
                       return line.command.Is<raft::sim::Annotation>();
                   })};
@@ -269,7 +270,7 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     const ImGuiIO& io = ImGui::GetIO();
     const bool had_input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
-    demo->Advance(elapsed, had_input, ui.reduced_motion);
+    demo->Advance(elapsed, had_input, ui.settings.reduced_motion);
     views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
     // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
     // commands of a solution besides the basic ones.

@@ -60,7 +60,7 @@ struct LaunchRequest {
 
 // Resumes what was shown last, unless a link is about to replace it.
 app::core::Workspace FirstWorkspace(const LaunchRequest& request, render::views::UiState& ui) {
-    if (!request.last_shown.empty()) ui.last_shown = request.last_shown;
+    if (!request.last_shown.empty()) ui.settings.last_shown = request.last_shown;
     const bool is_replaced = !request.link.empty() && !request.Has("revisit");
     auto workspace = std::move(
         app::core::StartWorkspace({.starts_afresh = is_replaced}, ui, app::core::AutosaveFolder())
@@ -76,8 +76,8 @@ using render::views::Screen;
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
         : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, ui)) {
-        ui.link_base_url = request.base_url;
-        if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Screen::kStart);
+        ui.settings.link_base_url = request.base_url;
+        if (ui.settings.show_start_page_at_launch && request.link.empty()) ui.Open(Screen::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
         if (const auto link = app::core::ParseLink(request.link);
             link.ok() && link.value().opened_screen.value_or(Screen::kRun) != Screen::kRun)
@@ -229,12 +229,12 @@ void FollowPresenterView() {
     web_app->projector.reset();
     web_app->projector_rasterizer.reset();
     ImGui::GetIO().ClearInputKeys();  // Their release may go to the other window.
-    if (!ShowProjector(is_wanted, _("Raftarium: projector").In(ui.language)))
+    if (!ShowProjector(is_wanted, _("Raftarium: projector").In(ui.settings.language)))
         return app::shell::EndPresenterView(ui, {});
     if (!is_wanted) return;
     web_app->projector.emplace(&DrawInSoftware<true>);
-    ui.toast_text =
-        _("Drag the new window to the projector, and click it for full screen.").In(ui.language);
+    ui.toast_text = _("Drag the new window to the projector, and click it for full screen.")
+                        .In(ui.settings.language);
 }
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
@@ -274,9 +274,9 @@ render::views::UiState WebApp::Remembered() {
     if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
         (void)app::core::MergeProgress(remembered.progress, shared.value());
     if (has_settings) return remembered;
-    remembered.language = app::LanguageOfLocale();
-    if (launch.Has("dark")) remembered.theme = render::ThemeKind::kDark;
-    remembered.reduced_motion = launch.Has("still");
+    remembered.settings.language = app::LanguageOfLocale();
+    if (launch.Has("dark")) remembered.settings.theme = render::ThemeKind::kDark;
+    remembered.settings.reduced_motion = launch.Has("still");
     return remembered;
 }
 
@@ -310,7 +310,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     const auto link = app::core::ParseLink(address);
     view_link = link.ok() ? link.value() : app::core::Link();
     ui = Remembered();
-    ui.link_base_url = launch.base_url;
+    ui.settings.link_base_url = launch.base_url;
     workspace = std::move(
         app::core::StartWorkspace({.starts_afresh = true}, ui, app::core::AutosaveFolder())
             .value());
@@ -604,8 +604,8 @@ EMSCRIPTEN_KEEPALIVE void copy_failed() {
 
 // The same for an image. Unlike the page's own notice, a toast is also shown in a dialog.
 EMSCRIPTEN_KEEPALIVE void copy_image_failed() {
-    web_app->ui.toast_text =
-        raft::_("The browser did not copy the image. Save it instead.").In(web_app->ui.language);
+    web_app->ui.toast_text = raft::_("The browser did not copy the image. Save it instead.")
+                                 .In(web_app->ui.settings.language);
     web_app->loop->Wake();
 }
 
@@ -628,9 +628,9 @@ EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
 }
 
-// Returns `UiState::last_shown`. Valid until another string is returned.
+// Returns `Settings::last_shown`. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* last_shown() {
-    web_app->returned_string = web_app->ui.last_shown;
+    web_app->returned_string = web_app->ui.settings.last_shown;
     return web_app->returned_string.c_str();
 }
 
@@ -656,7 +656,8 @@ EMSCRIPTEN_KEEPALIVE void pasted(const char* typed) {
 
 // Returns the language code, such as "zh". Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* language() {
-    web_app->returned_string = raft::Languages()[static_cast<std::size_t>(web_app->ui.language)];
+    web_app->returned_string =
+        raft::Languages()[static_cast<std::size_t>(web_app->ui.settings.language)];
     return web_app->returned_string.c_str();
 }
 

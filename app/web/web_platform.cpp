@@ -81,12 +81,13 @@ void RecordCanvas(const core::Run& run, views::UiState& ui, views::RecordVideo r
         const std::string path = core::UnusedPath(run.script().title.english(), "", ".webm");
         EndCanvasRecording(path.c_str());
         ui.recording_state = views::Recording::kOff;
-        ui.toast_text = raft::FormatText(_("Saved as {path}"), {{"path", path}}).In(ui.language);
+        ui.toast_text =
+            raft::FormatText(_("Saved as {path}"), {{"path", path}}).In(ui.settings.language);
     } else if (BeginCanvasRecording()) {
         ui.recording_state = views::Recording::kOn;
     } else {
-        ui.toast_text =
-            _("This browser cannot record video. Use the desktop app instead.").In(ui.language);
+        ui.toast_text = _("This browser cannot record video. Use the desktop app instead.")
+                            .In(ui.settings.language);
     }
 }
 

@@ -74,19 +74,19 @@ ActionSpec MakeAction(MsgId title, MsgId description, std::vector<KeyChord> chor
             std::move(is_on)};
 }
 
-template <class Value>
-ActionSpec Choose(MsgId title, MsgId description, Value UiState::*field, Value value) {
-    const auto choose = [=](const View& view) { view.ui.*field = value; };
-    return MakeAction(title, description, {}, choose, {},
-                      [=](const UiState& ui) { return ui.*field == value; });
-}
-
 ActionSpec Switch(MsgId title, MsgId description, bool UiState::*field,
                   std::vector<KeyChord> chords = {}) {
-    ActionSpec spec = Choose(title, description, field, true);
-    spec.chords = std::move(chords);
-    spec.handler = [=](const View& view) { view.ui.*field = !(view.ui.*field); };
-    return spec;
+    const auto toggle = [=](const View& view) { view.ui.*field = !(view.ui.*field); };
+    return MakeAction(title, description, std::move(chords), toggle, {},
+                      [=](const UiState& ui) { return ui.*field; });
+}
+
+ActionSpec Switch(MsgId title, MsgId description, bool Settings::*field) {
+    const auto toggle = [=](const View& view) {
+        view.ui.settings.*field = !(view.ui.settings.*field);
+    };
+    return MakeAction(title, description, {}, toggle, {},
+                      [=](const UiState& ui) { return ui.settings.*field; });
 }
 
 // Toggles a dialog.
@@ -349,8 +349,9 @@ std::vector<ActionSpec> ToolActions() {
 void IntoDock(UiState& ui, ViewKind kind) {
     if (kind != ViewById("logs") && kind != ViewById("rules")) ui.in_present_mode = false;
     ui.why_not_goal.reset();
-    if (ui.stage_view == kind || kind == ViewById("ring")) PutOnStage(ui, ViewById("ring"));
-    if (kind != ViewById("ring")) ui.dock_view = kind;
+    if (ui.settings.stage_view == kind || kind == ViewById("ring"))
+        PutOnStage(ui, ViewById("ring"));
+    if (kind != ViewById("ring")) ui.settings.dock_view = kind;
 }
 
 // Does nothing while presenting, because a clicker's start button sends its keys again and again.
@@ -441,7 +442,7 @@ std::vector<ActionSpec> ViewActions() {
         specs.push_back(MakeAction(
             spec.stage_action_title, spec.description, {},
             [=](const View& view) { PutOnStage(view.ui, kind); }, {},
-            [=](const UiState& ui) { return ui.stage_view == kind; }));
+            [=](const UiState& ui) { return ui.settings.stage_view == kind; }));
     }
     for (const raft::explain::RuleHandler& handler : raft::explain::RuleHandlers()) {
         specs.push_back(MakeAction(handler.name, _("Show these rules in the Rules panel."), {},
@@ -454,13 +455,9 @@ std::vector<ActionSpec> ViewActions() {
     }
     specs.push_back(WithScope(
         ActionScope::kEverywhere,
-        MakeAction(
-            _("Arrange servers in a ring"), _("Change where the servers are drawn."), {},
-            [](const View& view) {
-                view.ui.server_arrangement = Arrangement::kRing;
-                view.ui.custom_server_positions.clear();
-            },
-            {}, [](const UiState& ui) { return ui.server_arrangement == Arrangement::kRing; })));
+        MakeAction(_("Arrange servers in a ring"), _("Change where the servers are drawn."), {},
+                   PostsIntent(PlaceServers{}), {},
+                   [](const UiState& ui) { return ui.settings.custom_server_positions.empty(); })));
     return specs;
 }
 
@@ -469,13 +466,13 @@ std::vector<ActionSpec> ViewActions() {
 constexpr std::array<float, 8> kSizeFactors{1, 1.1F, 1.25F, 1.5F, 1.75F, 2, 2.5F, 3};
 
 void MakeLarger(const View& view) {
-    float& size = view.ui.user_ui_scale;
+    float& size = view.ui.settings.user_ui_scale;
     const auto next = std::upper_bound(kSizeFactors.begin(), kSizeFactors.end(), size + 0.01F);
     size = next == kSizeFactors.end() ? kSizeFactors.back() : *next;
 }
 
 void MakeSmaller(const View& view) {
-    float& size = view.ui.user_ui_scale;
+    float& size = view.ui.settings.user_ui_scale;
     const auto next = std::lower_bound(kSizeFactors.begin(), kSizeFactors.end(), size - 0.01F);
     size = next == kSizeFactors.begin() ? kSizeFactors.front() : *(next - 1);
 }
@@ -483,7 +480,9 @@ void MakeSmaller(const View& view) {
 std::vector<ActionSpec> AppearanceActions() {
     const MsgId resize_description = _("Change the size of all text and controls.");
     const auto theme = [](MsgId title, MsgId description, ThemeKind kind) {
-        return Choose(title, description, &UiState::theme, kind);
+        const auto choose = [=](const View& view) { view.ui.settings.theme = kind; };
+        return MakeAction(title, description, {}, choose, {},
+                          [=](const UiState& ui) { return ui.settings.theme == kind; });
     };
     return {
         MakeAction(_("Switch theme"), _("Cycle through the light, dark and projector themes."), {},
@@ -494,17 +493,19 @@ std::vector<ActionSpec> AppearanceActions() {
         WithId(Action::kLanguage,
                MakeAction(_("Language: English / Chinese"), _("Switch the interface language."), {},
                           [](const View& view) {
-                              view.ui.language = raft::explain::NextLanguage(view.ui.language);
+                              view.ui.settings.language =
+                                  raft::explain::NextLanguage(view.ui.settings.language);
                           })),
         Switch(_("Classroom names"),
                _("Name the servers after students, and call the leader the class monitor."),
-               &UiState::uses_classroom_names),
-        Switch(_("Reduced motion"), _("Turn off decorative animations."), &UiState::reduced_motion),
+               &Settings::uses_classroom_names),
+        Switch(_("Reduced motion"), _("Turn off decorative animations."),
+               &Settings::reduced_motion),
         Switch(_("Suggestions"), _("Suggest what to try next in the sandbox."),
-               &UiState::shows_suggestions),
+               &Settings::shows_suggestions),
         Switch(_("Single-key shortcuts"),
                _("Use letters, digits and punctuation as shortcuts, without Ctrl."),
-               &UiState::uses_single_key_shortcuts),
+               &Settings::uses_single_key_shortcuts),
         MakeAction(_("Zoom in"), resize_description,
                    {Global(Repeating(kCtrl | ImGuiKey_Equal)),
                     Global(Repeating(kCtrl | kShift | ImGuiKey_Equal)),
@@ -515,7 +516,7 @@ std::vector<ActionSpec> AppearanceActions() {
                     Global(Repeating(kCtrl | ImGuiKey_KeypadSubtract))},
                    MakeSmaller),
         MakeAction(_("Reset zoom"), resize_description, {},
-                   [](const View& view) { view.ui.user_ui_scale = 1; }),
+                   [](const View& view) { view.ui.settings.user_ui_scale = 1; }),
         MakeAction(_("Magnifier"), _("Magnify the area around the pointer. Press Esc to stop."), {},
                    [](const View& view) {
                        view.ui.pointer_zoom =
@@ -735,7 +736,7 @@ namespace {
 // Returns whether `chord` works with the user's settings. A single-key shortcut is one that types a
 // character other than a space, which speech input and a slip of the hand can do by accident.
 bool IsEnabled(const UiState& ui, const KeyChord& chord) {
-    if (ui.uses_single_key_shortcuts || (chord.keys & kCtrl) != 0) return true;
+    if (ui.settings.uses_single_key_shortcuts || (chord.keys & kCtrl) != 0) return true;
     if (chord.character != 0) return false;
     const int key = chord.keys & ~ImGuiMod_Mask_;
     const bool types_character = (key >= ImGuiKey_0 && key <= ImGuiKey_Z) ||
@@ -836,13 +837,14 @@ void HandleEscape(const View& view) {
 
 std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui) {
     for (const KeyChord& chord : spec.chords) {
-        if (IsEnabled(ui, chord)) return ShortcutLabel(ActionSpec{.chords = {chord}}, ui.language);
+        if (IsEnabled(ui, chord))
+            return ShortcutLabel(ActionSpec{.chords = {chord}}, ui.settings.language);
     }
     return {};
 }
 
 bool IsDigitPressed(const UiState& ui, int digit) {
-    return ui.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
+    return ui.settings.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
 }
 
 bool IsJobActive(const View& view) {
@@ -869,7 +871,8 @@ static bool HandleSlideKeys(const View& view) {
     std::string& toast = view.ui.toast_text;
     TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
     if (toast != typed.prompt) typed = {};
-    const bool takes_digits = view.ui.uses_single_key_shortcuts && !view.subject.asks_for_target;
+    const bool takes_digits =
+        view.ui.settings.uses_single_key_shortcuts && !view.subject.asks_for_target;
     for (int digit = 0; digit <= 9 && takes_digits; ++digit) {
         if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
         typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;

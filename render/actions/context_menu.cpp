@@ -631,7 +631,7 @@ void DrawShownStep(const View& view) {
     constexpr float kRowReachedAt = 0.7F;
     constexpr float kRowClickedAt = 0.88F;
     const auto pointer_between = [&](Vec2 from, Vec2 to, float fraction) {
-        return Lerp(from, to, view.ui.reduced_motion ? 1 : std::min(fraction, 1.0F));
+        return Lerp(from, to, view.ui.settings.reduced_motion ? 1 : std::min(fraction, 1.0F));
     };
     const Vec2 rest_position{lesson_layout.illustration_area.center().x,
                              lesson_layout.illustration_area.max.y};

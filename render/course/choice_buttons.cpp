@@ -192,7 +192,8 @@ class ChoiceButtons {
 
     // Draws the choice's digit as a key cap.
     void DrawKey(int digit, const Rect& box) {
-        if (digit == kNoDigit || !style_.shows_keys || !view_.ui.uses_single_key_shortcuts) return;
+        if (digit == kNoDigit || !style_.shows_keys || !view_.ui.settings.uses_single_key_shortcuts)
+            return;
         const float half_size = theme_.font_size.small * 0.6F;
         const Vec2 at =
             box.max - Vec2{half_size, half_size} - Vec2{theme_.spacing.tight, theme_.spacing.tight};

@@ -187,7 +187,8 @@ void DrawStatusRow(const View& view, Rect& area) {
              strip.max - Vec2{theme.spacing.medium, 0}};
     TextStyle style{{}, row.height() * 0.72F, FontKind::kSemiBold};
     const float label_width =
-        canvas.MeasureText(example.Label().In(view.ui.language), style).x + row.height() / 2;
+        canvas.MeasureText(example.Label().In(view.ui.settings.language), style).x +
+        row.height() / 2;
     const auto width_of = [&](const StatusNote& note) {
         return canvas.MeasureText(note.text, style).x + style.size * (note.icon ? 2.0F : 0.8F);
     };
@@ -206,12 +207,13 @@ void DrawStatusRow(const View& view, Rect& area) {
             DrawIcon(canvas, *note.icon, {row.max.x + 1.3F * style.size, end.y}, style.size,
                      note.color);
     }
-    DrawExampleLabel(theme, canvas, example, view.ui.language, row);
+    DrawExampleLabel(theme, canvas, example, view.ui.settings.language, row);
     EndPanel();
     if (!StatusRowHasMessage(view) || !view.Shows(Part::kRing) ||
         view.app_state.narration.played_server || DescribeFocusedMessage(view).title.empty())
         return;
-    const float left = example.Label().In(view.ui.language).empty() ? 0 : row.min.x + label_width;
+    const float left =
+        example.Label().In(view.ui.settings.language).empty() ? 0 : row.min.x + label_width;
     const float right = notes.empty() ? strip.max.x : row.max.x;
     if (right > left) DrawFocusedMessage(view, {{left, strip.min.y}, {right, strip.max.y}});
 }

@@ -21,8 +21,9 @@ struct ScrollingText {
 
 float UnzoomedScale(const View& view) {
     if (!UsesLargeText(view)) return view.theme.scale;
-    return std::min(MakeTheme(view.ui.theme, view.ui.scale / view.ui.user_ui_scale).scale,
-                    view.theme.scale);
+    return std::min(
+        MakeTheme(view.ui.settings.theme, view.ui.scale / view.ui.settings.user_ui_scale).scale,
+        view.theme.scale);
 }
 
 std::optional<LargeTextLayout> LayOutLargeText(const View& view) {
@@ -48,7 +49,7 @@ static Theme ThemeToFit(const View& view, const Rect& area, Vec2 min_size) {
     const float scale = std::max(std::min(area.width() / min_size.x, area.height() / min_size.y),
                                  UnzoomedScale(view));
     if (scale >= view.theme.scale) return view.theme;
-    return MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+    return MakeTheme(view.ui.settings.theme, scale / MakeTheme(view.ui.settings.theme).scale);
 }
 
 Theme PictureTheme(const View& view) {
@@ -60,7 +61,7 @@ Theme PictureTheme(const View& view) {
                              view.Shows(raft::sim::ScreenPart::kRing);
         return ThemeToFit(view, layout->picture, {390, is_tall ? 520.0F : 390.0F});
     }
-    if (view.InLesson() || view.ui.stage_view != ViewById("ring")) return view.theme;
+    if (view.InLesson() || view.ui.settings.stage_view != ViewById("ring")) return view.theme;
     return ThemeToFit(view, view.ui.layout.main_view, {390, 280});
 }
 

@@ -135,7 +135,7 @@ void DescribeChoices(Form& form, const MockExam& exam) {
     UiState& ui = form.view.ui;
     const Question& question = exam.questions[exam.page_index];
     const bool are_long = std::ranges::any_of(question.choices, [&](const auto& choice) {
-        return choice.text.In(ui.language).size() > 24;
+        return choice.text.In(ui.settings.language).size() > 24;
     });
     form.Group({});
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
@@ -155,7 +155,7 @@ void DescribeChoices(Form& form, const MockExam& exam) {
             ToggleChoice(ui, i);
     }
     form.EndGroup();
-    if (exam.is_submitted || !ui.uses_single_key_shortcuts || ui.is_touch_input) return;
+    if (exam.is_submitted || !ui.settings.uses_single_key_shortcuts || ui.is_touch_input) return;
     // Beside a choice, its digit would look like a part of the answer.
     std::vector<int> digits = DigitsOfChoices(question);
     std::erase(digits, kNoDigit);
@@ -173,7 +173,7 @@ void DescribeMistakes(Form& form, const Question& question, const std::vector<bo
             const Question::Choice& choice = question.choices[i];
             if (selection[i] == is_selected && choice.is_correct != is_selected)
                 part += (part.empty() ? "" : form.view.Say(_(", ", "between servers"))) +
-                        choice.text.In(form.view.ui.language);
+                        choice.text.In(form.view.ui.settings.language);
         }
         if (part.empty()) return;
         form.Paragraph(raft::FormatText(sentence, {{"answer", part}, {"part", part}}),
@@ -188,7 +188,7 @@ void DescribeMistakes(Form& form, const Question& question, const std::vector<bo
 // An explanation is one paragraph, as an answer key needs it. Here, each step of a run that
 // `raft::explain::NumberedLines` has numbered gets its own.
 void DescribeExplanation(Form& form, const Question& question) {
-    std::string rest = question.explanation.In(form.view.ui.language);
+    std::string rest = question.explanation.In(form.view.ui.settings.language);
     for (int step = 1; !rest.empty(); ++step) {
         const std::size_t end = rest.find(form.view.translator.Say(
             _("({n}) {what}", "a step of a run"), {{"n", std::to_string(step)}, {"what", ""}}));
@@ -255,7 +255,7 @@ void DescribeScore(Form& form, MockExam& exam) {
             const Question& question = exam.questions[i];
             form.Split({0, 200});
             if (form.Row({.title = std::to_string(i + 1) + ". " +
-                                   question.title.In(form.view.ui.language),
+                                   question.title.In(form.view.ui.settings.language),
                           .icon = is_right ? Icon::kCheck : Icon::kCross}))
                 exam.page_index = i;
             form.NextPart();
@@ -374,8 +374,9 @@ void DrawMockExamScreen(const View& view, const Rect& area) {
     if (view.ui.dialogs.empty()) HandleExamKeys(view.ui);
     // The text is as large as that of a lesson, unless the window is small or enlarged already.
     const bool has_room = area.width() > 900 * view.theme.scale;
-    const Theme theme = MakeTheme(
-        view.ui.theme, (has_room ? 1.25F : 1) * view.theme.scale / MakeTheme(view.ui.theme).scale);
+    const Theme theme =
+        MakeTheme(view.ui.settings.theme, (has_room ? 1.25F : 1) * view.theme.scale /
+                                              MakeTheme(view.ui.settings.theme).scale);
     ShowForm(WithTheme(view, theme), {"exam", area, 800}, DescribeExam);
 }
 

@@ -209,7 +209,8 @@ class PageWriter {
                 raft::FormatText(
                     narration_.paper_section.empty() ? _("What you have learned")
                                                      : _("What you have learned ({source})"),
-                    {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
+                    {{"source",
+                      CitationText(narration_.paper_section, view_.ui.settings.language)}}),
                 theme_.text_muted, kMinorFontScale);
         }
         Add(texts,

@@ -48,11 +48,11 @@ SlideOnScreen FitSlideInto(const Rect& area) {
 // Draws `slide` into the current window.
 SlideLayout DrawSlideOnScreen(const View& view, const SlideContent& slide,
                               const SlideOnScreen& on_screen) {
-    const Theme theme = UnscaledTheme(view.ui.theme);
+    const Theme theme = UnscaledTheme(view.ui.settings.theme);
     ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList drawing(canvas);
-    SlideLayout layout =
-        DrawWholeSlide({theme, view.fonts}, drawing, slide, view.ui.language, on_screen.size);
+    SlideLayout layout = DrawWholeSlide({theme, view.fonts}, drawing, slide,
+                                        view.ui.settings.language, on_screen.size);
     drawing.DrawOn(canvas, on_screen.origin, on_screen.scale);
     return layout;
 }
@@ -433,7 +433,7 @@ void DrawExampleStrip(const View& view, Rect& area) {
     const Rect strip{area.min, {area.max.x, std::round(area.min.y + 26 * theme.scale)}};
     BeginPanel("###example", strip, theme.stage_fill);
     ImguiCanvas canvas = WindowCanvas(view);
-    DrawExampleLabel(theme, canvas, example, view.ui.language,
+    DrawExampleLabel(theme, canvas, example, view.ui.settings.language,
                      {strip.min + Vec2{theme.spacing.medium, theme.spacing.tight},
                       strip.max - Vec2{theme.spacing.medium, 0}});
     EndPanel();
@@ -450,7 +450,8 @@ bool DrawSlideContent(const View& view, const Rect& area, float min_scale) {
         constexpr Vec2 kDesignSize{640, 230};
         const float scale = std::max(
             min_scale, std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y));
-        const Theme scaled_theme = MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+        const Theme scaled_theme =
+            MakeTheme(view.ui.settings.theme, scale / MakeTheme(view.ui.settings.theme).scale);
         const UiContext context{.theme = scaled_theme,
                                 .fonts = view.fonts,
                                 .shows_tooltips = false,
@@ -466,7 +467,8 @@ bool DrawSlideContent(const View& view, const Rect& area, float min_scale) {
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 margin{theme.spacing.huge, theme.spacing.tight};
     const Rect content{area.min + margin, area.max - margin};
-    if (points.empty()) DrawSlideDiagram(theme, canvas, slide.view_id, view.ui.language, content);
+    if (points.empty())
+        DrawSlideDiagram(theme, canvas, slide.view_id, view.ui.settings.language, content);
     if (!points.empty()) DrawSlidePoints(view, canvas, points, content);
     EndPanel();
     return true;

@@ -84,7 +84,8 @@ std::vector<std::string> ExerciseIds() {
 
 FormRow TitleRowOf(const View& view, const Scenario& scenario) {
     const bool is_done = IsDone(view, scenario);
-    return {.title = NumberedTitle(scenario.lesson_number, scenario.title.In(view.ui.language)),
+    return {.title =
+                NumberedTitle(scenario.lesson_number, scenario.title.In(view.ui.settings.language)),
             .icon = is_done ? std::optional(Icon::kCheck) : std::nullopt,
             .id = scenario.id};
 }
@@ -135,7 +136,7 @@ void OpenResult(const View& view, const SearchResult& result) {
     }
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Screen::kRun);
-        view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});
+        view.PostIntent(Explain{"help " + result.title.In(view.ui.settings.language)});
     }
 }
 
@@ -176,7 +177,8 @@ bool DescribeSearch(Form& form, std::string& query) {
     // There, a scenario whose title is the query comes before a lesson on its subject.
     std::stable_partition(results.begin(), results.end(), [&](const SearchResult& result) {
         return lists_scenarios && result.kind == SearchResult::Kind::kScenario &&
-               raft::EqualsIgnoreCase(result.title.In(view.ui.language), raft::Trim(query));
+               raft::EqualsIgnoreCase(result.title.In(view.ui.settings.language),
+                                      raft::Trim(query));
     });
     form.Paragraph(results.empty()
                        ? view.Say(_("No results."))
@@ -213,13 +215,14 @@ std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& s
         text -= runner.RunSlice(history, /*stop_at_narration=*/true) == Stop::kNarrated ? 1 : 0;
     RecentEvents no_events;
     const AppState app_state{.history = history, .recent_events = no_events};
-    UiState ui{.theme = view.ui.theme, .language = view.ui.language};
-    const Theme theme = UnscaledTheme(ui.theme);
+    UiState ui{
+        .settings = {.theme = view.ui.settings.theme, .language = view.ui.settings.language}};
+    const Theme theme = UnscaledTheme(ui.settings.theme);
     std::vector<Intent> intents;
     View small_view{{.theme = theme, .fonts = view.fonts, .shows_controls = false},
                     history.cluster(),
                     app_state,
-                    Translator(ui.language),
+                    Translator(ui.settings.language),
                     ui,
                     intents};
     // Labels would be too small to read.
@@ -256,7 +259,8 @@ void DescribeFeaturedScenarios(Form& form) {
         if (scenario == view.app_state.scenarios.end()) continue;
         const auto draw = [&](Canvas& canvas, const Rect& box) {
             auto& picture =
-                view.ViewState<Pictures>().all[{featured.id, view.ui.theme, view.ui.language}];
+                view.ViewState<Pictures>()
+                    .all[{featured.id, view.ui.settings.theme, view.ui.settings.language}];
             if (picture == nullptr) picture = PictureOf(view, *scenario, featured.pictured_text);
             canvas.FillRect(box, theme.corner_radius, theme.stage_fill);
             picture->DrawOn(canvas, box.min, scale);
@@ -549,7 +553,8 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     const float hint_height = theme.font_size.body * 2;
     const float caption_height = std::min(64 * theme.scale, area.height() * 0.17F);
     const float ring_bottom = area.max.y - hint_height - caption_height;
-    const char* const text = view.Say(DemoHint(view, demo->playing || view.ui.reduced_motion));
+    const char* const text =
+        view.Say(DemoHint(view, demo->playing || view.ui.settings.reduced_motion));
     // Not `WindowCanvas`, which would copy the hint to the still picture, where it is false.
     ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
     TextStyle style{theme.text_muted, theme.font_size.body, FontKind::kRegular, Align::kCenter};
@@ -557,10 +562,10 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     style.size *= Clamp(available_width / canvas.MeasureText(text, style).x, 0.5F, 1.0F);
     canvas.Text({area.center().x, area.max.y - hint_height * 0.6F}, text, style);
 
-    ui.theme = view.ui.theme;
+    ui.settings.theme = view.ui.settings.theme;
     ui.scale = view.ui.scale;
-    ui.language = view.ui.language;
-    ui.reduced_motion = view.ui.reduced_motion;
+    ui.settings.language = view.ui.settings.language;
+    ui.settings.reduced_motion = view.ui.settings.reduced_motion;
     ui.is_touch_input = view.ui.is_touch_input;
     ui.picture.hovered_target = {};
     std::vector<Intent> intents;

@@ -161,7 +161,8 @@ auto RunVersionOf(const View& view) {
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     return std::tuple(history.branch(), history.position(), branch.end_position,
                       branch.overwrite_count, history.change_count(), history.restart_count(),
-                      view.ui.language, view.app_state.annotations, view.app_state.edited_panels);
+                      view.ui.settings.language, view.app_state.annotations,
+                      view.app_state.edited_panels);
 }
 using RunVersion = decltype(RunVersionOf(std::declval<View>()));
 
@@ -573,7 +574,7 @@ class ExportSheet {
             views = {*named};
             return;
         }
-        if (!view.InLesson()) views = {ui_.stage_view, UpperSideView(ui_)};
+        if (!view.InLesson()) views = {ui_.settings.stage_view, UpperSideView(ui_)};
         const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
         if (view.InLesson() && (view.Shows(raft::sim::ScreenPart::kRing) || !shows_logs))
             views.push_back(ViewById("ring"));
@@ -640,9 +641,9 @@ class ExportSheet {
         return std::span(kFigureFormats).subspan(view_.app_state.can_write_pdf ? 0 : 1);
     }
     [[nodiscard]] std::string& chosen_extension() const {
-        return is_clip()     ? ui_.clip_extension
+        return is_clip()     ? ui_.settings.clip_extension
                : is_slides() ? dialog_.slides_extension
-                             : ui_.figure_extension;
+                             : ui_.settings.figure_extension;
     }
     // The chosen extension if it is on offer, or else the first one.
     [[nodiscard]] std::string extension() const {
@@ -721,8 +722,8 @@ class ExportSheet {
         request.hides_commands = choices_.hides_commands;
         FigureOptions& figure = request.options.figure.emplace();
         // Rounded, so that the command has exactly this value.
-        figure.width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10;
-        figure.use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf;
+        figure.width_mm = std::round(static_cast<double>(ui_.settings.figure_width_mm) * 10) / 10;
+        figure.use_serif_font = ui_.settings.figure_uses_serif && view_.app_state.can_write_pdf;
         figure.views = chosen_views();
         figure.times = {{.kind = TimeSpec::Kind::kBookmark}};
         figure.shows_focus = choices_.shows_focus;
@@ -753,7 +754,7 @@ class ExportSheet {
             options.video->target_duration = dialog_.clip_seconds * raft::sim::kSecond;
         }
         options.size = dialog_.clip_size;
-        options.theme = ui_.theme;
+        options.theme = ui_.settings.theme;
         const std::vector<ViewKind>& views = chosen_views();
         options.main_view = views.front();
         options.main_view_only = views.size() == 1;
@@ -763,7 +764,8 @@ class ExportSheet {
 
     // Returns what Save would export, except for its path.
     [[nodiscard]] ExportRequest Request() const {
-        ExportRequest request{.options = {.language = ui_.language}, .is_slide_deck = is_slides()};
+        ExportRequest request{.options = {.language = ui_.settings.language},
+                              .is_slide_deck = is_slides()};
         if (is_slides()) {
             request.moments = EditedSummaryPanels(view_);
             return request;
@@ -777,12 +779,12 @@ class ExportSheet {
         if ((selected == TargetKind::kServer || selected == TargetKind::kMessage) &&
             (HasView(ViewById("server")) || HasView(ViewById("internals"))))
             request.options.selection = {selected, ui_.picture.selected_target.id, 0};
-        if (ui_.UsesCustomPositions(view_.cluster.initial_membership().server_count()) &&
+        if (UsesCustomPositions(ui_, view_.cluster.initial_membership().server_count()) &&
             HasView(ViewById("ring")) && !view_.InLesson()) {
             const auto rounded = [](float x) {
                 return std::round(Clamp(x, 0.0F, 1.0F) * 100) / 100;
             };
-            for (const Vec2 at : ui_.custom_server_positions)
+            for (const Vec2 at : ui_.settings.custom_server_positions)
                 request.options.server_positions.push_back({rounded(at.x), rounded(at.y)});
         }
         return request;
@@ -842,7 +844,7 @@ class ExportSheet {
                 _("Each step or bookmark becomes a slide; the preview shows up to four. PPTX "
                   "needs pandoc."));
         } else if (view_.app_state.can_write_pdf) {
-            form_.Switch(_("Serif font"), ui_.figure_uses_serif);
+            form_.Switch(_("Serif font"), ui_.settings.figure_uses_serif);
         }
     }
 
@@ -901,9 +903,9 @@ class ExportSheet {
 
     void ChooseWidth() {
         form_.Group(_("Printed width"));
-        form_.OneOf(_("Column"), ui_.figure_width_mm, kColumnWidth);
-        form_.OneOf("120 mm", ui_.figure_width_mm, 120.0F);
-        form_.OneOf(_("Page"), ui_.figure_width_mm, kPageWidth);
+        form_.OneOf(_("Column"), ui_.settings.figure_width_mm, kColumnWidth);
+        form_.OneOf("120 mm", ui_.settings.figure_width_mm, 120.0F);
+        form_.OneOf(_("Page"), ui_.settings.figure_width_mm, kPageWidth);
     }
 
     void ChooseClipOptions() {
@@ -1278,7 +1280,7 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     dialog.content = ExportContent::kFigure;
     dialog.figure.views = {ViewById("logs")};
-    view.ui.figure_width_mm = is_page_width ? kPageWidth : kColumnWidth;
+    view.ui.settings.figure_width_mm = is_page_width ? kPageWidth : kColumnWidth;
 }
 
 void DrawExportDialog(const View& view, Vec2 /*screen*/) {

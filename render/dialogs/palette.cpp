@@ -140,7 +140,7 @@ class PaletteRows {
     }
 
     void AddCommands(const TypedInput& typed_input) {
-        const Language language = view_.ui.language;
+        const Language language = view_.ui.settings.language;
         const bool is_complete_command = typed_input.intent && !typed_input.error;
         if (is_complete_command && typed_input.intent->Is<Explain>()) {
             AddExplained();
@@ -177,14 +177,14 @@ class PaletteRows {
             return raft::HasSubstring(title, line) || (!is_faq && plural.starts_with(line));
         };
         return (is_faq || result.action != nullptr) &&
-               (is_in_title(view_.ui.language) || is_in_title(Language::kEnglish));
+               (is_in_title(view_.ui.settings.language) || is_in_title(Language::kEnglish));
     }
 
     void AddError(const raft::sim::SyntaxError& error) {
         const std::string line(raft::Trim(text_));
         rows_.push_back({.kind_label = _("command"),
                          .title = line,
-                         .description = error.error.In(view_.ui.language),
+                         .description = error.error.In(view_.ui.settings.language),
                          .completion = line + " ",
                          .is_answer = true,
                          .error_column = error.column});
@@ -234,8 +234,8 @@ class PaletteRows {
         using Kind = SearchResult::Kind;
         PaletteRow row{
             .kind_label = LabelOf(result),
-            .title = result.title.In(view_.ui.language),
-            .description = result.text.In(view_.ui.language),
+            .title = result.title.In(view_.ui.settings.language),
+            .description = result.text.In(view_.ui.settings.language),
             .action = result.changed_rules ? nullptr : result.action,
             .is_command = result.kind == Kind::kCommand,
             .is_answer = result.kind == Kind::kQuestion || result.kind == Kind::kGlossary};
@@ -284,10 +284,10 @@ const std::vector<PaletteRow>& UpdatePaletteRows(const View& view, Palette& pale
                                                  int row_delta) {
     PlaceNames places = PlaceNamesOf(view);
     if (palette.cached_query != palette.text.data() ||
-        palette.cached_language != view.ui.language || palette.cached_places != places) {
+        palette.cached_language != view.ui.settings.language || palette.cached_places != places) {
         palette.cached_places = std::move(places);
         palette.cached_query = palette.text.data();
-        palette.cached_language = view.ui.language;
+        palette.cached_language = view.ui.settings.language;
         palette.cached_rows = PaletteRows(view, palette.text.data()).Rows();
     }
     if (const auto count = static_cast<int>(palette.cached_rows.size()); count > 0) {
@@ -487,7 +487,7 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
                 {theme.text_muted, theme.font_size.tiny});
     float top = rect.max.y - line_height - theme.spacing.small;
     if (row == nullptr) return top;
-    const std::string help = row->is_command ? PaletteHelp(*row, view.ui.language) : "";
+    const std::string help = row->is_command ? PaletteHelp(*row, view.ui.settings.language) : "";
     const std::string& text = help.empty() ? row->description : help;
     if (text.empty()) return top;
     const float width = rect.width() - theme.spacing.medium;
@@ -562,7 +562,7 @@ void DescribePalette(Form& form) {
     }
     AnnounceIfNew(view, selected.error_column > 0 ? selected.description : selected.title);
     form.Footer();
-    if (selected.is_command) form.Note(PaletteHelp(selected, view.ui.language));
+    if (selected.is_command) form.Note(PaletteHelp(selected, view.ui.settings.language));
     if (chosen != nullptr) DoPaletteRow(view, palette, *chosen);
 }
 

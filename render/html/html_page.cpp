@@ -203,7 +203,7 @@ std::string RootClasses(const View& view) {
     constexpr std::array kThemes{" light", " dark", " projector"};
 
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
-           kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
+           kThemes.at(static_cast<std::size_t>(view.ui.settings.theme)) +
            (IsPresenting(view.ui) ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
            (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
@@ -274,7 +274,7 @@ void WriteHtmlPage(const View& view) {
     UpdateTextView(view, html, has_input);
 
     page.parts[HtmlPage::kClasses] = RootClasses(view);
-    page.parts[HtmlPage::kTextSize] = std::to_string(view.ui.user_ui_scale);
+    page.parts[HtmlPage::kTextSize] = std::to_string(view.ui.settings.user_ui_scale);
     page.parts[HtmlPage::kCanvasLabel] =
         view.Say(page.layout == HtmlLayout::kStart ? _("A live cluster of Raft servers")
                                                    : _("The picture. The text view describes it."));

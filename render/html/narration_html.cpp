@@ -120,7 +120,7 @@ void WriteOfferedChoices(const View& view, HtmlWriter& html) {
         const bool is_current_setting = IsCurrentSetting(view, choice);
         const bool is_toggle =
             narration.is_multi_select || choice.option_command || choice.is_selected;
-        const bool has_key = digits[i] != kNoDigit && view.ui.uses_single_key_shortcuts;
+        const bool has_key = digits[i] != kNoDigit && view.ui.settings.uses_single_key_shortcuts;
         // The page is part of the key, so that a second click cannot answer the next question.
         const bool pressed = html.OpenControl(
             "button", "choice " + std::to_string(narration.page) + " " + std::to_string(i),
@@ -183,7 +183,7 @@ void WriteStatusRow(const View& view, HtmlWriter& html) {
         ReturnToOrigin(view);
     const raft::course::Example& example = view.app_state.narration.example;
     const bool is_change = example.change != raft::course::Example::Change::kNone;
-    AddAnnounced(view, html, "p", example.Label().In(view.ui.language),
+    AddAnnounced(view, html, "p", example.Label().In(view.ui.settings.language),
                  is_change ? "example changed" : "example");
     for (const StatusNote& note : StatusNotes(view, false)) {
         AddAnnounced(view, html, "p", (note.icon ? "⚠ " : "") + note.text,

@@ -322,7 +322,7 @@ TopBarContent TopBarContentOf(const View& view) {
                       .title = TopBarTitle(view)};
     if (!view.shows_controls) return bar;
     const char* const language =
-        raft::explain::kLanguageShort.In(raft::explain::NextLanguage(ui.language));
+        raft::explain::kLanguageShort.In(raft::explain::NextLanguage(ui.settings.language));
     if (ui.bare_layout) {  // An embedded view does not lead elsewhere.
         bar.buttons = {{"###language", kLanguage, kAny, language}, {"###settings", kSettings}};
         return bar;
@@ -474,13 +474,13 @@ class TopBar {
     // Chooses between the logs and the rules, for the place beside the cluster in Present mode.
     void DrawRulesSwitch() {
         UiState& ui = view_.ui;
-        if (!view_.shows_controls || ui.stage_view != ViewById("ring")) return;
+        if (!view_.shows_controls || ui.settings.stage_view != ViewById("ring")) return;
         const ViewKind rules = ViewById("rules");
         const bool is_on = UpperSideView(ui) == rules;
         const char* const label = view_.Say(RowOf(rules).name);
         const Rect box = Right(Measure(label) + 3 * padding_).Inset(theme_.spacing.tight);
         if (TextButton(view_, "###rules-switch", label, box, {.is_on = is_on}))
-            ui.dock_view = is_on ? ViewById("logs") : rules;
+            ui.settings.dock_view = is_on ? ViewById("logs") : rules;
     }
 
     // Present mode has no playback bar, so a presenter without a keyboard needs these.
@@ -633,7 +633,8 @@ class TopBar {
 };
 
 void WriteTopBarButton(const View& view, HtmlWriter& html, const TopBarButton& button) {
-    const auto language = static_cast<std::size_t>(raft::explain::NextLanguage(view.ui.language));
+    const auto language =
+        static_cast<std::size_t>(raft::explain::NextLanguage(view.ui.settings.language));
     if (html.Button(raft::Trim(button.id, "#"), LabelOf(view, button),
                     {{"class", button.needed_width == BarWidth::kWide     ? "wide"
                                : button.needed_width == BarWidth::kMedium ? "medium"
@@ -830,7 +831,7 @@ class PlaybackRow {
             ImGui::IsItemHovered()) {
             const Placeholders undo_values{
                 {"step", view_.translator.Say(view_.app_state.undo_text)},
-                {"keys", ShortcutLabel(action, view_.ui.language)}};
+                {"keys", ShortcutLabel(action, view_.ui.settings.language)}};
             TooltipForLastItem(
                 view_, view_.translator.Say(_("Undo ({keys}): {step}"), undo_values).c_str());
         } else {
@@ -864,7 +865,7 @@ std::string TopBarTitle(const View& view) {
             return title;
         const auto number = raft::FormatText(
             _("Slide {n} of {all}"), {{"n", narration.page}, {"all", narration.page_count}});
-        return number.In(view.ui.language) + " · " + title;
+        return number.In(view.ui.settings.language) + " · " + title;
     }
     if (view.InLesson()) {
         std::string title = view.translator.Say(view.app_state.title);
@@ -873,8 +874,9 @@ std::string TopBarTitle(const View& view) {
     }
     // A title such as "Replicated is not committed" would answer the question.
     if (narration.is_open_question) return view.Say(_("Question"));
-    return view.app_state.script_path_or_id.empty() ? ""
-                                                    : view.app_state.title.In(view.ui.language);
+    return view.app_state.script_path_or_id.empty()
+               ? ""
+               : view.app_state.title.In(view.ui.settings.language);
 }
 
 std::vector<std::string> StatusTexts(const View& view) {

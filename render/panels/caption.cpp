@@ -113,9 +113,9 @@ const std::string& StateCaptionDuringPlay(const View& view) {
         std::string text{};
     };
     auto& cache = view.ScriptViewState<Cache>();
-    const std::array<std::uint64_t, 3> version{view.cluster.last_event(),
-                                               view.app_state.history.jump_count(),
-                                               static_cast<std::uint64_t>(view.ui.language)};
+    const std::array<std::uint64_t, 3> version{
+        view.cluster.last_event(), view.app_state.history.jump_count(),
+        static_cast<std::uint64_t>(view.ui.settings.language)};
     if (cache.version != version || cache.text.empty()) cache = {version, StateCaption(view)};
     return cache.text;
 }

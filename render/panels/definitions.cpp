@@ -106,14 +106,14 @@ std::string TermLessonText(const View& view, const Scenario& lesson) {
     return view.translator.Say(
         lesson.id == view.app_state.script_path_or_id ? _("Explained in this lesson")
                                                       : _("Lesson {n}: {title}"),
-        {{"n", lesson.lesson_number}, {"title", lesson.title.In(view.ui.language)}});
+        {{"n", lesson.lesson_number}, {"title", lesson.title.In(view.ui.settings.language)}});
 }
 
 // Wraps the card's text to `width`. `height` gets the height of all lines.
 std::vector<DefinitionLine> DefinitionLines(const View& view, const GlossaryEntry& entry,
                                             float width, float& height) {
     const Theme& theme = view.theme;
-    const Language language = view.ui.language;
+    const Language language = view.ui.settings.language;
     std::vector<DefinitionLine> lines;
     const auto add = [&](const std::string& text, const TextStyle& style, float gap_below) {
         for (const std::string_view line :
@@ -163,7 +163,7 @@ Rect DrawDefinitionCard(const View& view, Canvas& canvas, const Definition& term
 // Shows the definition above an HTML lesson.
 static void ShowDefinitionAsForm(const View& view) {
     const GlossaryEntry& entry = *view.ui.definition.entry;
-    const Language language = view.ui.language;
+    const Language language = view.ui.settings.language;
     ShowDialog(view, {"###definition", TermTitle(entry, language), 440}, [&](Form& form) {
         form.Paragraph(entry.definition);
         const Scenario* const lesson = LessonOfTerm(view, entry);
@@ -295,7 +295,7 @@ void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
         const Scenario* const lesson = LessonOfTerm(view, *entry);
         if (html.OpenControl("a", "term " + entry->word.english(),
                              {{"href", "#" + (lesson != nullptr ? lesson->id : "")},
-                              {"title", entry->definition.In(view.ui.language)}})) {
+                              {"title", entry->definition.In(view.ui.settings.language)}})) {
             view.ui.definition = {entry};
             view.ui.Open(Dialog::kDefinition);
         }

@@ -160,7 +160,7 @@ void DrawLessonLink(const View& view, const explain::Fact& milestone, float inde
     const TextStyle style{view.theme.accent, view.theme.font_size.small, FontKind::kSemiBold};
     const std::string title = view.translator.Say(
         _("Lesson {n}: {title}"),
-        {{"n", lesson->lesson_number}, {"title", lesson->title.In(view.ui.language)}});
+        {{"n", lesson->lesson_number}, {"title", lesson->title.In(view.ui.settings.language)}});
     ImguiCanvas canvas = WindowCanvas(view);
     const ImVec2 corner = ImGui::GetCursorScreenPos();
     ImGui::PushID(static_cast<int>(milestone.event));

@@ -677,7 +677,7 @@ void DrawNoSelection(const View& view, const Rect& rect, bool with_buttons) {
     column.AddMutedParagraph(view.Say(
         view.shows_controls ? _("Select a server, message, link or log entry to see its state.")
                             : _("Nothing is selected.")));
-    const Vec2 size = Vec2{view.ui.uses_classroom_names ? 76.0F : 46.0F, 32} * theme.scale;
+    const Vec2 size = Vec2{view.ui.settings.uses_classroom_names ? 76.0F : 46.0F, 32} * theme.scale;
     Vec2 at = column.cursor;
     for (Slot slot = 0; with_buttons && slot < view.cluster.servers().size(); ++slot) {
         if (at.x + size.x > rect.max.x) at = {column.cursor.x, at.y + size.y + theme.spacing.small};

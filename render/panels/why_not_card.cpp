@@ -66,7 +66,7 @@ void DrawNeed(TextColumn& column, const raft::explain::Precondition& preconditio
     if (!is_met && !precondition.citation.rule_text.empty()) {
         column.AddParagraph(
             raft::explain::AppendCitation(view.translator.Say(precondition.citation.rule_text),
-                                          precondition.citation, view.ui.language),
+                                          precondition.citation, view.ui.settings.language),
             FontKind::kRegular, theme.font_size.tiny, theme.text_muted);
     }
     column.cursor.y += theme.spacing.small;

@@ -25,10 +25,11 @@ bool DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
     const Theme& theme = context.theme;
     const bool is_saving = ui.recording_state == Recording::kSaving;
     const std::string text =
-        is_saving ? _("Saving the video…").In(ui.language)
-                  : raft::FormatText(_("Recording. Click here or press {key} to stop."),
-                                     {{"key", ShortcutLabel(Action::kStopRecording, ui.language)}})
-                        .In(ui.language);
+        is_saving ? _("Saving the video…").In(ui.settings.language)
+                  : raft::FormatText(
+                        _("Recording. Click here or press {key} to stop."),
+                        {{"key", ShortcutLabel(Action::kStopRecording, ui.settings.language)}})
+                        .In(ui.settings.language);
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), context.fonts);
     const TextStyle style{theme.tooltip_title_text, theme.font_size.small, FontKind::kSemiBold};
     const float height = 1.7F * style.size;

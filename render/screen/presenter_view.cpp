@@ -19,9 +19,9 @@ constexpr float kPresenterTextSize = 25;
 
 void DrawNextSlide(const UiFonts& fonts, const UiState& ui, Canvas& canvas,
                    const SlideContent& slide, const Rect& area) {
-    const Theme theme = UnscaledTheme(ui.theme);
+    const Theme theme = UnscaledTheme(ui.settings.theme);
     DisplayList drawing(canvas);
-    DrawWholeSlide({theme, fonts}, drawing, slide, ui.language);
+    DrawWholeSlide({theme, fonts}, drawing, slide, ui.settings.language);
     canvas.FillRect(area, 0, theme.panel_fill);
     drawing.DrawOn(canvas, area.min, area.width() / kSlideSize.x);
 }
@@ -72,7 +72,7 @@ void DrawPresenterButtons(const UiContext& context, UiState& ui, const Rect& row
     for (const KeyButton& button : buttons) {
         // The press that ends a blank screen must not also be a click, so the id changes with it.
         ImGui::PushID(was_blank ? -button.key : button.key);
-        if (TextButton(context, "###key", button.label.In(ui.language), box,
+        if (TextButton(context, "###key", button.label.In(ui.settings.language), box,
                        {.primary = button.key == (was_blank ? ImGuiKey_B : ImGuiKey_PageDown)})) {
             ui.presenter_button_key = button.key;
             ImGui::GetIO().AddKeyEvent(button.key, true);
@@ -86,7 +86,7 @@ void DrawPresenterButtons(const UiContext& context, UiState& ui, const Rect& row
 // Returns whether Reset was clicked.
 bool DrawPresenterClocks(const UiContext& context, UiState& ui, const Rect& row,
                          const PresenterContent& content) {
-    const Language language = ui.language;
+    const Language language = ui.settings.language;
     const Theme& theme = context.theme;
     ImguiCanvas canvas = WindowCanvas(context);
     const std::int64_t seconds = content.elapsed_seconds % 60;
@@ -136,7 +136,7 @@ PresenterLayout LayOutPresenterView(Vec2 window) {
 
 bool DrawPresenterView(const UiFonts& fonts, UiState& ui, const PresenterLayout& layout,
                        const PresenterContent& content) {
-    const Language language = ui.language;
+    const Language language = ui.settings.language;
     // Dark in every theme, which sets the slides apart and does not light up the lecturer.
     Theme theme = MakeTheme(ThemeKind::kDark, layout.unit);
     theme.font_size.small = kPresenterTextSize * layout.unit;

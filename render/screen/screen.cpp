@@ -33,8 +33,8 @@ namespace {
 float ScaleThatFits(const UiState& ui, Vec2 window) {
     const Vec2 smallest = window.x < window.y ? Vec2{336, 540} : Vec2{426, 240};
     const float limit =
-        std::min(window.x / smallest.x, window.y / smallest.y) / MakeTheme(ui.theme).scale;
-    return std::min(ui.scale, std::max(limit, ui.scale / ui.user_ui_scale));
+        std::min(window.x / smallest.x, window.y / smallest.y) / MakeTheme(ui.settings.theme).scale;
+    return std::min(ui.scale, std::max(limit, ui.scale / ui.settings.user_ui_scale));
 }
 
 }  // namespace
@@ -42,10 +42,10 @@ float ScaleThatFits(const UiState& ui, Vec2 window) {
 Theme ThemeFor(const UiState& ui, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
     const float presentation_scale =
-        std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
+        std::min(window.x / 960, window.y / 540) / MakeTheme(ui.settings.theme).scale;
     const bool is_projected = ui.in_present_mode || IsEmbedded(ui);
     const float scale = ScaleThatFits(ui, window);
-    return ThemeWithin(window, ui.theme,
+    return ThemeWithin(window, ui.settings.theme,
                        is_projected ? std::max(scale, presentation_scale) : scale);
 }
 
@@ -72,7 +72,8 @@ void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
     ImGui::PushID(RowOf(kind).id);
     // The first tab is stored as the default, with which Present mode shows the logs.
     const bool is_default = kind == kMainTabs[0] && !view.ui.layout.is_compact;
-    if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = is_default ? ViewById("logs") : kind;
+    if (InvisibleButtonAt("###tab", box))
+        view.ui.settings.dock_view = is_default ? ViewById("logs") : kind;
     const bool hovered = ImGui::IsItemHovered();
     // After a click, the tooltip would cover the view that it has opened.
     if (!current) TooltipForLastItem(view, view.Say(RowOf(kind).description));
@@ -112,7 +113,7 @@ void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> ta
         if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
         const MenuRow row{.label = view.translator.Say(RowOf(kind).name)};
         if (!DrawMenuRow(view, row, false, width)) continue;
-        view.ui.dock_view = kind;
+        view.ui.settings.dock_view = kind;
         ImGui::CloseCurrentPopup();
     }
     if (EscapePressed()) ImGui::CloseCurrentPopup();
@@ -126,7 +127,7 @@ std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float availab
     const ViewKind current = DockView(ui);
     std::vector<ViewKind> tabs(std::begin(kMainTabs), std::end(kMainTabs));
     if (ui.layout.is_compact) tabs.insert(tabs.begin(), UpperSideView(ui));
-    std::erase(tabs, ui.stage_view);
+    std::erase(tabs, ui.settings.stage_view);
     if (std::ranges::count(tabs, current) == 0) tabs.push_back(current);
     for (const ViewKind tab : tabs) available -= TabWidth(view, canvas, RowOf(tab).name);
     for (std::size_t i = tabs.size(); i-- > 0 && available < 0;) {
@@ -190,7 +191,7 @@ void DrawHiddenServersNote(const View& view, Rect& area) {
 bool DrawSlideOnStage(const View& view, const Rect& area) {
     const Narration& narration = view.app_state.narration;
     if (!narration.slide.bullet_points.empty()) return DrawSlideContent(view, area);
-    if (view.ui.stage_view != ViewById("ring") || narration.has_left_page()) return false;
+    if (view.ui.settings.stage_view != ViewById("ring") || narration.has_left_page()) return false;
     const auto view_kind = FindViewById(narration.slide.view_id);
     if (view_kind && Shows(view.ui, *view_kind)) return false;
     // The text is at least as large as in the other panels, unless that would cut the view off.
@@ -207,16 +208,16 @@ void DrawStagePanel(const View& view, Rect area) {
     DrawExampleStrip(view, area);
     DrawHiddenServersNote(view, area);
     if (DrawSlideOnStage(view, area)) return;
-    if (ui.stage_view == ViewById("ring"))
+    if (ui.settings.stage_view == ViewById("ring"))
         return view.ShowsPageText() ? DrawRingWithDetailLine(view, area) : DrawRing(view, area);
     const Rect head{area.min,
                     {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
-    DrawFunctionOf(ui.stage_view)(view, {{area.min.x, head.max.y}, area.max});
+    DrawFunctionOf(ui.settings.stage_view)(view, {{area.min.x, head.max.y}, area.max});
     BeginPanel("###stage-head", head, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = head.center().y;
     canvas.Text({head.min.x + theme.spacing.large, y},
-                view.translator.Say(RowOf(ui.stage_view).name),
+                view.translator.Say(RowOf(ui.settings.stage_view).name),
                 {theme.text, theme.font_size.large, FontKind::kSemiBold});
     const std::string back_label = view.translator.Say(_("Back to the cluster"));
     const TextStyle link_style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
@@ -272,12 +273,12 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
         (layout.action_bar.max.x > dock.min.x ? layout.action_bar : layout.top_bar).max.y;
     if (IsShown(dock) && dock.min.x > 0 &&
         DrawSplitter(view, "###side-edge", {dock.min.x, top}, {dock.min.x, dock.max.y}, true)) {
-        ui.side_panel_width = std::max((dock.max.x - pointer.x) / scale, 1.0F);
+        ui.settings.side_panel_width = std::max((dock.max.x - pointer.x) / scale, 1.0F);
     }
     if (IsShown(dock) && dock.min.y > layout.top_bar.max.y &&
         DrawSplitter(view, "###dock-edge", dock.min, {dock.max.x, dock.min.y},
                      !layout.is_compact)) {
-        ui.logs_height = std::max((pointer.y - layout.logs.min.y) / scale, 1.0F);
+        ui.settings.logs_height = std::max((pointer.y - layout.logs.min.y) / scale, 1.0F);
     }
 }
 
@@ -287,14 +288,14 @@ void LayOut(const View& view, Vec2 size) {
     const bool has_timeline_lanes = HasTimelineLanes(view);
     const LayoutOptions options{
         .scale = view.theme.scale,
-        .side_panel_width = ui.side_panel_width,
-        .logs_height = ui.logs_height,
+        .side_panel_width = ui.settings.side_panel_width,
+        .logs_height = ui.settings.logs_height,
         .server_count = view.cluster.servers().size(),
         .shows_side_panels = ui.side_panels_open,
         .has_tall_dock = ui.why_not_goal || ui.why_event_id,
         .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
         .shows_caption = ui.caption_open || !ui.is_screenshot,
-        .shows_suggestion = ui.shows_suggestions && view.shows_controls &&
+        .shows_suggestion = ui.settings.shows_suggestions && view.shows_controls &&
                             !view.cluster.is_read_only() && !has_timeline_lanes &&
                             view.app_state.narration.kind == RunKind::kSandbox,
         .has_timeline_lanes = has_timeline_lanes,
@@ -307,7 +308,8 @@ void LayOut(const View& view, Vec2 size) {
 
 void DrawPresentedTimeline(const View& view, const Rect& rect) {
     const float scale = rect.height() / kTimelineLanesHeight;
-    const Theme theme = MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
+    const Theme theme =
+        MakeTheme(view.ui.settings.theme, scale / MakeTheme(view.ui.settings.theme).scale);
     const Vec2 margin{theme.spacing.medium, 0};
     BeginPanel("###timeline", rect, theme.panel_fill);
     DrawTimelineStrip(WithTheme(view, theme), {rect.min + margin, rect.max - margin});
@@ -343,20 +345,20 @@ void DrawBareLayout(const View& view, Vec2 size) {
     const Theme& theme = view.theme;
     const UiState& ui = view.ui;
     const std::string& title = ui.bare_layout->title;
-    const bool shows_side_panel =
-        !ui.bare_layout->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
+    const bool shows_side_panel = !ui.bare_layout->main_view_only && ui.side_panels_open &&
+                                  ui.settings.dock_view != ui.settings.stage_view;
     // The caption is at the top, because a video player's controls cover the bottom.
     const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
     const bool records_play = view.InPlay() && ui.caption_open && !ui.bare_layout->caption;
     const bool tells_steps =
         (ui.bare_layout->is_interactive || records_play) && !view.ShowsPageText();
     const bool has_caption = ui.caption_open || tells_steps;
-    ScreenLayout layout =
-        LayOutPresentation(size, title_height + (has_caption ? size.y * 0.15F : 0),
-                           {.scale = theme.scale,
-                            .shows_side_panels = shows_side_panel,
-                            .has_long_logs = HasLongLogs(view) && ui.dock_view == ViewById("logs"),
-                            .shows_caption = false});
+    ScreenLayout layout = LayOutPresentation(
+        size, title_height + (has_caption ? size.y * 0.15F : 0),
+        {.scale = theme.scale,
+         .shows_side_panels = shows_side_panel,
+         .has_long_logs = HasLongLogs(view) && ui.settings.dock_view == ViewById("logs"),
+         .shows_caption = false});
     if (has_caption) layout.caption = {{0, title_height}, layout.top_bar.max};
     layout.top_bar.max.y = title_height;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -368,10 +370,10 @@ void DrawBareLayout(const View& view, Vec2 size) {
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
     if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);
-    if (shows_side_panel) DrawFunctionOf(ui.dock_view)(view, layout.logs);
+    if (shows_side_panel) DrawFunctionOf(ui.settings.dock_view)(view, layout.logs);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
-    if (ui.stage_view == ViewById("ring"))
+    if (ui.settings.stage_view == ViewById("ring"))
         return tells_steps ? DrawRing(view, stage) : DrawRingWithDetailLine(view, stage);
     if (!view.cluster.options().node.bugs.List().empty()) {
         // The cluster view draws its own bug banner.
@@ -379,7 +381,7 @@ void DrawBareLayout(const View& view, Vec2 size) {
         DrawBugBanner(view, canvas, head.Inset(theme.spacing.tight));
         stage.min.y = head.max.y;
     }
-    DrawFunctionOf(ui.stage_view)(view, stage);
+    DrawFunctionOf(ui.settings.stage_view)(view, stage);
 }
 
 View WithoutControlsIfBare(View view) {
@@ -584,11 +586,14 @@ void DrawExportedFrame(View view, Vec2 size) {
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
                        FigurePanel& panel, DrawView draw, const Rect& area) {
     std::vector<Intent> intents;
-    const View view{
-        ui_context, app_state.history.cluster(),
-        app_state,  Translator(ui.language, ui.uses_classroom_names, &panel.settings->server_names),
-        ui,         intents,
-        &panel};
+    const View view{ui_context,
+                    app_state.history.cluster(),
+                    app_state,
+                    Translator(ui.settings.language, ui.settings.uses_classroom_names,
+                               &panel.settings->server_names),
+                    ui,
+                    intents,
+                    &panel};
     BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
     draw(view, area);
     ImGui::End();
@@ -608,7 +613,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     View context{ui_context,
                  app_state.history.cluster(),
                  app_state,
-                 Translator(ui.language, ui.uses_classroom_names, names.empty() ? nullptr : &names),
+                 Translator(ui.settings.language, ui.settings.uses_classroom_names,
+                            names.empty() ? nullptr : &names),
                  ui,
                  intents};
     UpdateTooltipTimer(ui);

@@ -659,8 +659,9 @@ void DrawFormDialog(const View& view, const FormDialog& dialog, bool is_new,
     const FormHeights heights = HeightsOfForm(view, dialog.id);
     const float height =
         dialog.height > 0 ? dialog.height * theme.scale : heights.body + heights.footer;
-    const Rect content = BeginTitledDialog(view, dialog.id, dialog.title.In(view.ui.language),
-                                           {dialog.width * theme.scale, height}, dialog.style);
+    const Rect content =
+        BeginTitledDialog(view, dialog.id, dialog.title.In(view.ui.settings.language),
+                          {dialog.width * theme.scale, height}, dialog.style);
     const Vec2 margin{theme.spacing.medium, 0};  // For the scroll bar.
     DrawnForm(view, dialog.id, is_new, {content.min - margin, content.max + margin}, content.min.x,
               content.max.x, theme.button_fill)

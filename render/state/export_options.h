@@ -149,7 +149,7 @@ struct ExportOptions {
     std::optional<ViewKind> main_view{};
     bool main_view_only = false;
     std::vector<PanelSwitch> panel_switches{};
-    // As `UiState::custom_server_positions`. Empty: the servers form a ring.
+    // As `Settings::custom_server_positions`. Empty: the servers form a ring.
     std::vector<Vec2> server_positions{};
     std::optional<FigureOptions> figure{};
     bool text_as_paths = false;

@@ -224,7 +224,9 @@ class Form {
     Form(const View& parent_view, bool is_new) : view(parent_view), is_new_(is_new) {}
     ~Form() = default;
 
-    [[nodiscard]] std::string Say(const FormText& text) const { return text.In(view.ui.language); }
+    [[nodiscard]] std::string Say(const FormText& text) const {
+        return text.In(view.ui.settings.language);
+    }
     // Returns what identifies a control within the form.
     [[nodiscard]] std::string KeyOf(const FormText& label, const std::string& id = {});
     // Returns the width in pixels of each part of a split that is not narrow.

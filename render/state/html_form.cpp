@@ -377,8 +377,8 @@ class HtmlForm final : public Form {
         if (picture.is_constant) {
             auto& svg =
                 view.ViewState<std::map<std::string, WrittenSvg>>()[Say(picture.description)];
-            if (svg.size != picture.size || svg.theme != view.ui.theme)
-                svg = {picture.size, view.ui.theme, SvgOf(picture)};
+            if (svg.size != picture.size || svg.theme != view.ui.settings.theme)
+                svg = {picture.size, view.ui.settings.theme, SvgOf(picture)};
             html_.Markup(svg.text);
         } else {
             html_.Markup(SvgOf(picture));
@@ -421,7 +421,7 @@ void WriteFormDialog(const View& view, const FormDialog& dialog, bool is_new,
     html.Open("div", {{"class", dialog.style.kind == Kind::kPanel ? "form panel" : "form"},
                       {"data-id", raft::Trim(dialog.id, "#")},
                       {"data-style", StyleOfDialog(dialog)}});
-    html.Add("h2", dialog.title.In(view.ui.language), {{"id", "dialog-title"}});
+    html.Add("h2", dialog.title.In(view.ui.settings.language), {{"id", "dialog-title"}});
     // The title and the footer take about a third of a dialog's height.
     const float height = std::min(dialog.height * view.theme.scale, WindowSize().y) * 0.7F;
     HtmlForm form(view, html, dialog.id, is_new, {DialogContentWidth(view, dialog.width), height},

@@ -92,16 +92,16 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.log_background = view.theme.panel_fill;
     style.titled_log_area = ui.layout.logs;
     style.shows_progress = ui.picture.logs_show_progress;
-    style.prefers_large_discs = ui.theme == ThemeKind::kProjector;
+    style.prefers_large_discs = ui.settings.theme == ThemeKind::kProjector;
     // The projector theme's larger scale would only cost detail, since the area stays the same.
     style.ring_scale = style.prefers_large_discs ? ui.scale : view.theme.scale;
     style.ring_font_min = std::round(style.prefers_large_discs ? fonts.tiny : fonts.small);
     style.ring_font_max = std::round(fonts.clock);
     style.log_font_size = fonts.tiny;
     style.has_small_annotations = is_phone;
-    style.glides = !ui.reduced_motion && !ui.is_screenshot;
-    if (ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
-        style.server_positions = ui.custom_server_positions;
+    style.glides = !ui.settings.reduced_motion && !ui.is_screenshot;
+    if (UsesCustomPositions(ui, view.cluster.initial_membership().server_count()))
+        style.server_positions = ui.settings.custom_server_positions;
     style.is_why_not_open = ui.why_not_goal.has_value();
     style.is_legend_open = ui.IsOpen(Dialog::kLegend);
     style.is_touch_input = ui.is_touch_input;

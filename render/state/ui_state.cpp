@@ -25,8 +25,8 @@ void UiState::Open(Screen new_screen) {
 }
 
 void UiState::PushOrigin() {
-    origins.push_back({run_id, screen, theme, stage_view, dock_view, in_present_mode,
-                       shows_title_slide, shows_all_panels});
+    origins.push_back({run_id, screen, settings.theme, settings.stage_view, settings.dock_view,
+                       in_present_mode, shows_title_slide, shows_all_panels});
 }
 
 bool UiState::PopOrigin() {
@@ -34,9 +34,9 @@ bool UiState::PopOrigin() {
     const Origin& origin = origins.back();
     screen = origin.screen;
     // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
-    if (origin.in_present_mode) theme = origin.theme;
-    stage_view = origin.stage_view;
-    dock_view = origin.dock_view;
+    if (origin.in_present_mode) settings.theme = origin.theme;
+    settings.stage_view = origin.stage_view;
+    settings.dock_view = origin.dock_view;
     in_present_mode = origin.in_present_mode;
     shows_title_slide = origin.shows_title_slide;
     shows_all_panels = origin.shows_all_panels;
@@ -73,22 +73,23 @@ std::optional<Dialog> UiState::top_dialog() const {
 
 ViewKind UpperSideView(const UiState& ui) {
     // Present mode has no tabs, so the rules take the place of the logs.
-    if (ui.in_present_mode && ui.dock_view == ViewById("rules") &&
-        ui.stage_view == ViewById("ring") && !ui.layout.is_compact)
-        return ui.dock_view;
-    return ui.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
+    if (ui.in_present_mode && ui.settings.dock_view == ViewById("rules") &&
+        ui.settings.stage_view == ViewById("ring") && !ui.layout.is_compact)
+        return ui.settings.dock_view;
+    return ui.settings.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
 }
 
 ViewKind DockView(const UiState& ui) {
     const ViewKind upper_view = UpperSideView(ui);
-    if (ui.dock_view != ui.stage_view && ui.dock_view != upper_view) return ui.dock_view;
+    if (ui.settings.dock_view != ui.settings.stage_view && ui.settings.dock_view != upper_view)
+        return ui.settings.dock_view;
     if (ui.layout.is_compact) return upper_view;
-    return kMainTabs[0] != ui.stage_view ? kMainTabs[0] : kMainTabs[1];
+    return kMainTabs[0] != ui.settings.stage_view ? kMainTabs[0] : kMainTabs[1];
 }
 
 bool Shows(const UiState& ui, ViewKind view) {
-    if (view == ui.stage_view) return true;
-    if (ui.bare_layout) return ui.side_panels_open && view == ui.dock_view;
+    if (view == ui.settings.stage_view) return true;
+    if (ui.bare_layout) return ui.side_panels_open && view == ui.settings.dock_view;
     if (view == UpperSideView(ui) && ui.layout.logs.height() > 0) return true;
     return view == DockView(ui) && ui.layout.tabbed_panel.height() > 0;
 }
@@ -100,7 +101,7 @@ void Ask(UiState& ui, std::uint64_t event) {
     ui.why_event_id = event;
     ui.why_not_goal.reset();  // That card would cover the answer.
     if (!Shows(ui, ViewById("server")) && !Shows(ui, ViewById("events"))) {
-        ui.dock_view = ViewById("server");
+        ui.settings.dock_view = ViewById("server");
     }
 }
 
@@ -115,7 +116,7 @@ struct UiIntentHandler {
         // An entry has no menu, so its fields are the only response to a click.
         if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("server")) &&
             !(select.keeps_logs && DockView(ui) == ViewById("logs")))
-            ui.dock_view = ViewById("server");
+            ui.settings.dock_view = ViewById("server");
     }
     void operator()(const AskWhy& ask) const {
         Ask(ui, ask.event_id);
@@ -127,8 +128,7 @@ struct UiIntentHandler {
     }
     void operator()(ShowLegend /*intent*/) const { ui.Open(Dialog::kLegend); }
     void operator()(const PlaceServers& place) const {
-        ui.custom_server_positions = place.positions;
-        ui.server_arrangement = place.positions.empty() ? Arrangement::kRing : Arrangement::kCustom;
+        ui.settings.custom_server_positions = place.positions;
     }
     void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
     void operator()(const Explain& explain) const {
@@ -156,7 +156,7 @@ struct UiIntentHandler {
         ui.Open(Screen::kDiskEditor);
     }
     void operator()(ToggleTheme /*intent*/) const {
-        ui.theme = static_cast<ThemeKind>((static_cast<int>(ui.theme) + 1) % 3);
+        ui.settings.theme = static_cast<ThemeKind>((static_cast<int>(ui.settings.theme) + 1) % 3);
     }
 };
 
@@ -178,10 +178,10 @@ std::optional<ViewKind> FindViewById(std::string_view id) {
 }
 
 void PutOnStage(UiState& ui, ViewKind view) {
-    if (view == ui.stage_view) return;
+    if (view == ui.settings.stage_view) return;
     const bool docked = DockView(ui) == view;
-    if (docked) ui.dock_view = ui.stage_view;
-    ui.stage_view = view;
+    if (docked) ui.settings.dock_view = ui.settings.stage_view;
+    ui.settings.stage_view = view;
 }
 
 }  // namespace render::views

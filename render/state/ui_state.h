@@ -19,20 +19,11 @@
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/state/picture_view.h"
+#include "render/state/settings.h"
 #include "render/widgets/keyboard_focus.h"
 #include "render/widgets/theme.h"
 
 namespace render::views {
-
-// ---- The stage (the main view) ----
-
-enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
-
-// How the ring view positions the servers.
-enum class Arrangement : std::uint8_t {
-    kRing,
-    kCustom  // Dragged by the user; see `UiState::custom_server_positions`.
-};
 
 // ---- Screens and dialogs ----
 
@@ -131,7 +122,7 @@ struct Confirmation {
         0;  // Unless it is 0, a further button offers to save this autosave.
 };
 
-// Why there is no link or QR code, if `UiState::link_base_url` and its default are empty.
+// Why there is no link or QR code, if `Settings::link_base_url` and its default are empty.
 inline constexpr raft::MsgId kNoSiteAddress{
     raft::_("Enter the address of a Raftarium site in Settings first.")};
 
@@ -156,52 +147,9 @@ struct UiState {
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
 
-    // ---- Persisted across launches (app/core/storage/settings.h) ----
-
-    ThemeKind theme = ThemeKind::kLight;
-    raft::Language language = raft::Language::kEnglish;
-    bool uses_classroom_names = false;  // Use classroom names; see `RelabelForClass`.
-    bool reduced_motion = false;        // Disable animations; only virtual time moves things.
-    float user_ui_scale = 1;            // The user's UI scale, 1 to 3.
-    // Letters, digits and punctuation are shortcuts even without Ctrl (WCAG 2.1.4).
-    bool uses_single_key_shortcuts = true;
-
-    ViewKind stage_view{0};                 // The main view.
-    ViewKind dock_view{1};                  // The selected tab; see `DockView`.
-    bool shows_suggestions = true;          // The sandbox suggests what to try next.
-    bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
-
+    // These two are saved; see app/core/storage/settings.h.
+    Settings settings{};
     raft::course::StudentProgress progress{};
-    std::string last_shown{};  // What the next start resumes; see app/core/workspace/start.h.
-    // The state editor's table: its first index, then the cells and the role of each row. Empty if
-    // it is the initial example.
-    std::vector<std::string> state_editor_cells{};
-
-    // The web app's URL, which prefixes shared links; empty: the one configured at build time.
-    std::string link_base_url{};
-
-    // Panel sizes set by dragging a splitter, in unscaled pixels; 0 means automatic.
-    float side_panel_width = 0;
-    float logs_height = 0;
-
-    // For `kCustom`, `custom_server_positions` holds the server positions by slot, as fractions of
-    // the stage.
-    Arrangement server_arrangement = Arrangement::kRing;
-    std::vector<Vec2> custom_server_positions{};
-    bool allows_partial_positions = false;  // They were given for this cluster, as in an export.
-    // An arrangement that was made for a smaller cluster would put servers on top of each other.
-    [[nodiscard]] bool UsesCustomPositions(std::size_t server_count) const {
-        return server_arrangement == Arrangement::kCustom &&
-               (allows_partial_positions || custom_server_positions.size() >= server_count);
-    }
-
-    // The export dialog's choices that depend on the user's document, and not on the run.
-    float figure_width_mm = 180;
-    bool figure_uses_serif = false;
-    std::string figure_extension = ".pdf";
-    std::string clip_extension = ".gif";
-
-    // ---- Not persisted ----
 
     Screen screen = Screen::kRun;
     std::size_t run_id = 0;         // Of the run on screen, or below the screen. Set by the app.
@@ -225,19 +173,14 @@ struct UiState {
     // The script whose UI preferences have been applied, so that they apply only once.
     std::size_t preferences_script_id = 0;
     std::size_t recorded_answer_count = 0;  // How many of this run's answers are processed.
-    // The scenario, not the user, set `uses_classroom_names`.
-    bool classroom_names_from_scenario = false;
 
     float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
     bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
-    bool uses_presenter_view = false;  // In Present mode; see `ShowsPresenterView`.
-    bool fullscreen = false;           // The requested state, which the app applies.
-    bool can_swap_screens = false;     // A window fills one of several screens. Set by the app.
-    bool swaps_screens = false;        // A request, which the app carries out and clears.
-    std::string slide_monitor_name{};  // Where the last swap has put the slide; empty before one.
-    Vec2 window_size{};                // For the next launch, in logical pixels; 0x0: the default.
-    bool is_window_maximized = false;  // For the next launch.
-    float pointer_zoom = 1;            // Magnification around the pointer, which the app applies.
+    bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
+    bool fullscreen = false;             // The requested state, which the app applies.
+    bool can_swap_screens = false;       // A window fills one of several screens. Set by the app.
+    bool swaps_screens = false;          // A request, which the app carries out and clears.
+    float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
     raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
     bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
@@ -254,6 +197,7 @@ struct UiState {
 
     // Set by `raftarium render`; `bare_layout` also by a link to a bare view.
     std::optional<BareLayout> bare_layout{};  // If set, replaces the normal layout.
+    bool allows_partial_positions = false;    // The servers' positions were given for this cluster.
     bool side_panels_open = true;             // Show the logs and the tabbed panel.
     // The user can also clear this, to ask a class. Only an export then gives up the caption's
     // room.
@@ -295,6 +239,13 @@ struct UiState {
     bool captures_frame = false;
     bool copies_captured_frame = false;  // It goes to the clipboard, and not to a file.
 };
+
+// Returns whether the servers are where the user has put them. Positions that were chosen for a
+// smaller cluster would put servers on top of each other.
+[[nodiscard]] inline bool UsesCustomPositions(const UiState& ui, std::size_t server_count) {
+    const std::size_t count = ui.settings.custom_server_positions.size();
+    return count > 0 && (ui.allows_partial_positions || count >= server_count);
+}
 
 // Returns whether this is Present mode or a detour from it, such as a lesson.
 [[nodiscard]] inline bool IsPresenting(const UiState& ui) {

@@ -122,7 +122,7 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
         filled_rect.max.x = bar.min.x + bar.width() * Clamp(*fraction, 0.0F, 1.0F);
     } else {
         const auto phase = static_cast<float>(std::fmod(ImGui::GetTime() * 0.5, 1.0));
-        const float position = view.ui.reduced_motion ? 0.5F : std::abs(2 * phase - 1);
+        const float position = view.ui.settings.reduced_motion ? 0.5F : std::abs(2 * phase - 1);
         const float segment_width = bar.width() * 0.25F;
         filled_rect.min.x = bar.min.x + position * (bar.width() - segment_width);
         filled_rect.max.x = filled_rect.min.x + segment_width;
@@ -209,7 +209,7 @@ Vec2 WindowSize() {
 }
 
 bool UsesLargeText(const View& view) {
-    return view.ui.user_ui_scale > 1 && view.shows_controls && !view.ui.bare_layout &&
+    return view.ui.settings.user_ui_scale > 1 && view.shows_controls && !view.ui.bare_layout &&
            !view.ui.in_present_mode;
 }
 
@@ -223,7 +223,7 @@ float LessonMagnification(const View& view) {
     if (!view.InLesson() || view.OnSlide() || !view.shows_controls) return 1;
     const Vec2 window = WindowSize();
     const float window_scale = std::min(window.x / 1280, window.y / 720);
-    return Clamp(window_scale * view.ui.user_ui_scale / view.ui.scale, 1.0F, 1.25F);
+    return Clamp(window_scale * view.ui.settings.user_ui_scale / view.ui.scale, 1.0F, 1.25F);
 }
 
 void AnnounceIfNew(const View& view, std::string text) {

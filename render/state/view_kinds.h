@@ -21,7 +21,7 @@ struct ViewSpec {
 };
 
 // All views. Each can be a tab of the dock or the main view. The first two are the defaults of
-// `UiState::stage_view` and `UiState::dock_view`. Where the logs have a panel of their own, the
+// `Settings::stage_view` and `Settings::dock_view`. Where the logs have a panel of their own, the
 // dock shows `kMainTabs[0]` instead of them.
 inline constexpr ViewSpec kViewSpecs[] = {
     {"ring", _("Cluster"), _("Show the cluster"), _("Enlarge the cluster"),

@@ -253,9 +253,9 @@ class ExperimentScreen {
     // The charts fill their part, unless the sliders are below them.
     void AddCharts(Form& form, bool is_stacked) {
         const float switches_height = 64 * theme_.scale;
-        const float height =
-            std::max(ExperimentChartsHeight(view_, experiment(), view_.ui.language, form.room().x),
-                     is_stacked ? 0 : form.room().y - switches_height);
+        const float height = std::max(
+            ExperimentChartsHeight(view_, experiment(), view_.ui.settings.language, form.room().x),
+            is_stacked ? 0 : form.room().y - switches_height);
         if (const std::optional<Rect> area = form.DrawnArea(height)) {
             DrawCharts(*area);
             form.Note(_("Each point is one run. Click a point to replay it."));
@@ -272,7 +272,7 @@ class ExperimentScreen {
 
     void DrawCharts(const Rect& area) {
         ImguiCanvas canvas = WindowCanvas(view_);
-        const Language language = view_.ui.language;
+        const Language language = view_.ui.settings.language;
         const std::vector<PlottedRun> plotted_runs =
             DrawExperimentCharts(view_, canvas, experiment(), language, area);
         const bool clicked = PointerAreaAt("###charts", area);

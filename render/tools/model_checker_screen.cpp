@@ -125,7 +125,7 @@ class ModelCheckerScreen {
         }
         if (counterexample) AddCounterexampleButtons(*counterexample);
         if (!job.done() && form_.Button(_("Stop searching"))) view_.PostIntent(CancelModelCheck{});
-        for (const std::string& line : job.ScopeNotes(view_.ui.language)) form_.Note(line);
+        for (const std::string& line : job.ScopeNotes(view_.ui.settings.language)) form_.Note(line);
     }
 
     void AddCounterexampleButtons(const raft::verify::Counterexample& counterexample) {

@@ -81,13 +81,13 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
 std::string SourceOf(const View& view, const RuleSpec& rule, const RuleBox& box) {
     raft::explain::RuleSource source = rule.citation;
     if (source.figure_number == box.citation.figure_number) source.figure_number = 0;
-    return Cite(source, view.ui.language);
+    return Cite(source, view.ui.settings.language);
 }
 
 std::string TextOfField(const View& view, const raft::explain::RuleField& field) {
     return raft::FormatText(_("{name}: {meaning}", "a field of an RPC"),
                             {{"name", std::string_view(field.name)}, {"meaning", field.text}})
-        .In(view.ui.language);
+        .In(view.ui.settings.language);
 }
 
 void DescribeRule(Form& form, const RuleSpec& rule, const RuleBox& box) {
@@ -137,7 +137,7 @@ void DescribeBoxes(Form& form, bool is_basic) {
         if (&column != columns.data()) form.NextPart();
         for (const RuleBox* const box : column) {
             form.Heading(box->name, HeadingLevel::kMinor,
-                         Cite(box->citation, form.view.ui.language));
+                         Cite(box->citation, form.view.ui.settings.language));
             if (!box->fields.empty() && form.BeginFold({.title = _("Variables and fields"),
                                                         .is_compact = true,
                                                         .id = std::string("fields-") + box->id})) {
@@ -542,9 +542,10 @@ void ShowLargeAnswer(const View& view, const Rect& area) {
     if (std::ranges::any_of(kBackKeys, is_pressed) && slide > 0) slide -= 1;
     constexpr Vec2 kDesignSize{760, 410};
     const float scale = std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y);
-    Theme theme = scale > view.theme.scale
-                      ? MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale)
-                      : view.theme;
+    Theme theme =
+        scale > view.theme.scale
+            ? MakeTheme(view.ui.settings.theme, scale / MakeTheme(view.ui.settings.theme).scale)
+            : view.theme;
     theme.panel_fill = theme.stage_fill;
     theme.font_size.tiny = theme.font_size.small;
     theme.font_size.body = theme.font_size.clock;
@@ -568,7 +569,7 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
         html.Open("div",
                   {{"style", "break-inside:avoid;border:.5pt solid;padding:4pt;margin:0 0 5pt"}});
         html.Add("b", view.Say(box.name));
-        html.Add("small", " " + Cite(box.citation, view.ui.language));
+        html.Add("small", " " + Cite(box.citation, view.ui.settings.language));
         for (const raft::explain::RuleField& field : box.fields)
             html.Add("div", TextOfField(view, field), {{"style", "font-size:7.5pt"}});
         for (const RuleSpec& rule : box.rules) {

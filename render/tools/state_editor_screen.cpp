@@ -61,7 +61,7 @@ verify::StateTable ExampleTable() {
 
 constexpr const char* kSavedAsDown = "down";  // In place of the role.
 
-// Returns `table` as `UiState::state_editor_cells`.
+// Returns `table` as `Settings::state_editor_cells`.
 std::vector<std::string> SavedCellsOf(const verify::StateTable& table) {
     if (table == ExampleTable()) return {};
     std::vector<std::string> cells{table.first_index};
@@ -228,7 +228,7 @@ class StateEditorScreen {
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
         is_narrow_ = area.width() < 800 * theme_.scale;
         if (!draft_.last_parsed_table && !edits_disks_)
-            table_ = TableOfSavedCells(view_.ui.state_editor_cells);
+            table_ = TableOfSavedCells(view_.ui.settings.state_editor_cells);
         if (is_opening) Open();
         // Only edits are saved: a drawing that `Open` has loaded must give way to the next one.
         const verify::StateTable unedited_table = table_;
@@ -243,7 +243,7 @@ class StateEditorScreen {
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
         if (!edits_disks_ && table_ != unedited_table)
-            view_.ui.state_editor_cells = SavedCellsOf(table_);
+            view_.ui.settings.state_editor_cells = SavedCellsOf(table_);
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -254,8 +254,8 @@ class StateEditorScreen {
     void Open() {
         if (edits_disks_) {
             draft_ = {.table = state_.on_disk_table = TableOfDisks(view_)};
-        } else if (view_.cluster.is_draw_only() &&
-                   (table_ == verify::StateTable() || view_.ui.state_editor_cells.empty())) {
+        } else if (view_.cluster.is_draw_only() && (table_ == verify::StateTable() ||
+                                                    view_.ui.settings.state_editor_cells.empty())) {
             table_ = verify::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
         ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
@@ -823,8 +823,8 @@ class StateEditorScreen {
     }
 
     [[nodiscard]] std::string WithTableNames(const raft::LocalizedText& text) const {
-        return Translator(view_.ui.language, false, &parsed().names)
-            .Relabel(text.In(view_.ui.language));
+        return Translator(view_.ui.settings.language, false, &parsed().names)
+            .Relabel(text.In(view_.ui.settings.language));
     }
 
     [[nodiscard]] std::string NumberedQuestion(const std::vector<KeySection>& sections,

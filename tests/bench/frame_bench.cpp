@@ -69,14 +69,15 @@ void WithAllPanels(benchmark::State& state, const char* script) {
     render::views::UiState ui;
     const auto view = static_cast<render::views::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
-        ui.dock_view = view;
+        ui.settings.dock_view = view;
         // The ring cannot be in both panels.
         if (view == render::views::ViewById("ring"))
-            ui.stage_view = render::views::ViewById("logs");
+            ui.settings.stage_view = render::views::ViewById("logs");
     } else {
-        ui.stage_view = view;
-        ui.dock_view = view == render::views::ViewById("logs") ? render::views::ViewById("ring")
-                                                               : render::views::ViewById("logs");
+        ui.settings.stage_view = view;
+        ui.settings.dock_view = view == render::views::ViewById("logs")
+                                    ? render::views::ViewById("ring")
+                                    : render::views::ViewById("logs");
     }
     state.SetLabel(std::string(render::views::RowOf(view).id) +
                    (state.range(0) < kinds ? " in the dock" : " on the stage"));

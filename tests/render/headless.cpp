@@ -51,7 +51,7 @@ void HeadlessScreen::TellStep(raft::sim::StepSize size) {
 std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::GetIO().DeltaTime = 1.0F / 28;  // A slow machine.
     ImGui::NewFrame();
-    const Theme theme = MakeTheme(ui.theme, ui.scale);
+    const Theme theme = MakeTheme(ui.settings.theme, ui.scale);
     ApplyStyle(theme);
     analyses.Advance(ui);
     app_state.analyses = analyses.jobs();
@@ -70,10 +70,10 @@ std::vector<Intent> HeadlessScreen::Frame() {
 
 void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
     std::vector<Intent> intents;
-    draw({{MakeTheme(ui.theme, ui.scale), {}},
+    draw({{MakeTheme(ui.settings.theme, ui.scale), {}},
           history.cluster(),
           app_state,
-          raft::explain::Translator(ui.language, ui.uses_classroom_names),
+          raft::explain::Translator(ui.settings.language, ui.settings.uses_classroom_names),
           ui,
           intents});
 }
@@ -164,9 +164,9 @@ std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
 }
 
 RingLayout HeadlessScreen::Ring() {
-    const bool reduced_motion = std::exchange(ui.reduced_motion, true);
+    const bool reduced_motion = std::exchange(ui.settings.reduced_motion, true);
     Frame();
-    ui.reduced_motion = reduced_motion;
+    ui.settings.reduced_motion = reduced_motion;
     return LastRingLayout(ui.script_view_state);
 }
 

@@ -77,7 +77,7 @@ TEST_CASE("caption: describes commands in sentences") {
 TEST_CASE("caption: tells a small step and its reason, and on Pause also its message's fields") {
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
         HeadlessScreen screen(size);
-        screen.ui.dock_view = ViewById("terms");  // The Rules tab has fields too.
+        screen.ui.settings.dock_view = ViewById("terms");  // The Rules tab has fields too.
         screen.Play("timeout S1\nrun until delivered RequestVote S1 S2\n");
         Frames(screen, 2);
         const ScreenLayout paused = screen.Layout();
@@ -101,7 +101,7 @@ TEST_CASE("caption: no tab moves it or the cluster") {
     const ScreenLayout first = screen.Layout();
     CHECK(first.caption.min.y >= first.main_view.max.y);
     for (std::size_t tab = 0; tab < std::size(kViewSpecs); ++tab) {
-        screen.ui.dock_view = static_cast<ViewKind>(tab);
+        screen.ui.settings.dock_view = static_cast<ViewKind>(tab);
         Frames(screen, 2);
         CHECK((screen.Layout().caption == first.caption &&
                screen.Layout().main_view == first.main_view));

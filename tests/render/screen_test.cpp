@@ -24,7 +24,7 @@ constexpr const char* kBusy =
 
 struct Busy : HeadlessScreen {
     explicit Busy(ThemeKind theme = ThemeKind::kLight) {
-        ui.theme = theme;
+        ui.settings.theme = theme;
         Play(kBusy);
         // Let all animations finish.
         for (int i = 0; i < 40; ++i) Frame();
@@ -70,13 +70,13 @@ TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {
     ClickItem(screen, tabs, {"###more"});
     screen.Frame();
     ClickItem(screen, {{0, 0}, {1280, 720}}, {"Enlarge this view"});
-    CHECK(screen.ui.stage_view == ViewById("events"));
+    CHECK(screen.ui.settings.stage_view == ViewById("events"));
     CHECK(Shows(screen.ui, ViewById("ring")));
     CHECK(Shows(screen.ui, ViewById("logs")));
     screen.Frame();
     const Rect stage = screen.Layout().main_view;
     ClickItem(screen, {stage.min, {stage.max.x, stage.min.y + 36}}, {"###ring-back"});
-    CHECK(screen.ui.stage_view == ViewById("ring"));
+    CHECK(screen.ui.settings.stage_view == ViewById("ring"));
     CHECK(DockView(screen.ui) == ViewById("events"));
 }
 

@@ -26,7 +26,7 @@ constexpr const char* kCluster =
 
 struct Window {
     core::Workspace workspace;
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver;
 
     explicit Window(const std::string& script, Vec2 size = {1280, 720})

@@ -34,7 +34,7 @@ say "Two are."
 
 struct Tab {
     core::Workspace workspace{core::LoadBuiltin(core::kDefaultScenario).value()};
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver{workspace, ui};
 
     void Settle() {

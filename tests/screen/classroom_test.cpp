@@ -18,7 +18,7 @@ namespace {
 
 struct Classroom {
     core::Workspace workspace;
-    views::UiState ui{.theme = render::ThemeKind::kProjector};
+    views::UiState ui{.settings = {.theme = render::ThemeKind::kProjector}};
     InputDriver driver{workspace, ui};
 
     // With `page` 0, the narration is not started.
@@ -112,7 +112,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
         Classroom room("leader-crash", 1);
         room.workspace.Open(
             core::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
-        room.ui.theme = theme;
+        room.ui.settings.theme = theme;
         room.Wait(3);
         float tallest = 0;
         for (const DrawnWord& word : ReadFrameText().words) {

@@ -124,10 +124,9 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default fig
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for a figure") {
-    ui.server_arrangement = views::Arrangement::kCustom;
-    ui.custom_server_positions = {{0.123F, 0.2F}, {0.9F, 0.31F}, {0.5F, 0.877F}};
+    ui.settings.custom_server_positions = {{0.123F, 0.2F}, {0.9F, 0.31F}, {0.5F, 0.877F}};
     ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
-    ui.uses_classroom_names = true;
+    ui.settings.uses_classroom_names = true;
     Settle();
     for (const char* const choice : {"Timers", "Votes", "nextIndex", "Latestevent", "Commands",
                                      "Diagram", "Insideaserver", "PDF"})
@@ -197,7 +196,7 @@ TEST_CASE_FIXTURE(ExportFixture,
                   "export: slides have the edited panels, with marks that are not red") {
     views::ExportRequest request{
         .options = {.output_path = "deck.pdf"},
-        .moments = core::SummaryFigureOf(workspace.run(), ui.language).moments,
+        .moments = core::SummaryFigureOf(workspace.run(), ui.settings.language).moments,
         .is_slide_deck = true};
     request.moments.at(0).caption = "My own words.";
     REQUIRE(exports::DesktopPlatform().save_figure(workspace.run(), ui, request).ok());
@@ -312,7 +311,7 @@ TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figur
     core::Workspace workspace = PlayedToEnd(
         "cluster 2\ngiven S1 term 2 log [1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 2:x=1 "
         "2:y=123]\ntimeout S1\nrun 100ms\n");
-    views::UiState ui{.figure_width_mm = 88.9F};
+    views::UiState ui{.settings = {.figure_width_mm = 88.9F}};
     InputDriver driver{workspace, ui, {1600, 900}};
     driver.DrawFrame();
     ui.requested_dialog = views::Dialog::kExport;
@@ -322,7 +321,7 @@ TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figur
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
-    ui.theme = render::ThemeKind::kDark;
+    ui.settings.theme = render::ThemeKind::kDark;
     for (const char* const choice : {"Clip", "Captions"}) Click(choice);
     ClickMoment("Bookmark:cutoff");
     // Other labels also end with "5 s".
@@ -374,8 +373,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is
     CHECK(ui.last_export_path.ends_with("raftarium-split-3.svg"));
     views::UiState next_launch;
     CHECK(core::ApplySettings(core::SettingsText(ui), next_launch).empty());
-    CHECK(next_launch.figure_extension == ".svg");
-    CHECK(next_launch.figure_width_mm == ui.figure_width_mm);
+    CHECK(next_launch.settings.figure_extension == ".svg");
+    CHECK(next_launch.settings.figure_width_mm == ui.settings.figure_width_mm);
 }
 
 TEST_CASE("export: a figure shows the state on screen, on the pages of every built-in script") {
@@ -474,8 +473,7 @@ TEST_CASE("screenshot: the captured frame has no menu and no toast") {
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: partial positions apply only if the command gives them") {
-    ui.server_arrangement = views::Arrangement::kCustom;
-    ui.custom_server_positions = {{0.1F, 0.9F}};
+    ui.settings.custom_server_positions = {{0.1F, 0.9F}};
     Click("SVG");
     (void)SaveAndReproduce("raftarium-split-1.svg");
     CHECK_FALSE(Has(command, "--positions"));

@@ -46,13 +46,13 @@ void AddViews(std::vector<GalleryPage>& pages) {
         pages.push_back({std::string("dock-") + one.name, one.scenario, one.at,
                          [=](core::Workspace&, UiState& ui) {
                              select(ui);
-                             ui.dock_view = view;
+                             ui.settings.dock_view = view;
                          }});
         pages.push_back({std::string("stage-") + one.name, one.scenario, one.at,
                          [=](core::Workspace&, UiState& ui) {
                              select(ui);
-                             ui.dock_view = views::ViewById("ring");
-                             ui.stage_view = view;
+                             ui.settings.dock_view = views::ViewById("ring");
+                             ui.settings.stage_view = view;
                          }});
     }
 }
@@ -234,7 +234,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("tools", "leader-crash", 0,
         [](core::Workspace&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
     add("class-names", "leader-crash", 0,
-        [](core::Workspace&, UiState& ui) { ui.uses_classroom_names = true; });
+        [](core::Workspace&, UiState& ui) { ui.settings.uses_classroom_names = true; });
     add("branch-list", "leader-crash", 0,
         [](core::Workspace&, UiState& ui) { ui.Open(views::Dialog::kBranches); });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {

@@ -51,8 +51,8 @@ void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Loo
         workspace.saved_run().document().FinishScript();
     }
     views::UiState ui;
-    ui.theme = look.theme;
-    ui.language = look.language;
+    ui.settings.theme = look.theme;
+    ui.settings.language = look.language;
     page.open(workspace, ui);
     constexpr int kFrames = 5;
     for (int i = 0; i < kFrames; ++i) screen.Frame(workspace, ui);
@@ -93,7 +93,7 @@ void CheckRingLabels(const raft::sim::Cluster& cluster, views::UiState& ui,
         std::ranges::any_of(cluster.servers(), is_joint_candidate)) {
         CHECK(ring.omitted_count <= 1);
     } else {
-        CHECK_FALSE(FindFrameText(ui.language == kChinese ? "个标签" : "omitted"));
+        CHECK_FALSE(FindFrameText(ui.settings.language == kChinese ? "个标签" : "omitted"));
     }
     for (std::optional<render::Rect>& label : ring.label_boxes) {
         if (const auto box = std::exchange(label, std::nullopt)) CHECK(views::IsFree(ring, *box));
@@ -137,8 +137,9 @@ TEST_CASE("gallery: the cluster's text never overlaps, in any scenario and with 
         for (const auto& [name, script] : scripts) {
             core::Workspace workspace(script);
             workspace.saved_run().document().FinishScript();
-            views::UiState ui{
-                .theme = look.theme, .language = look.language, .reduced_motion = true};
+            views::UiState ui{.settings = {.theme = look.theme,
+                                           .language = look.language,
+                                           .reduced_motion = true}};
             for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             const std::string where = name + " " + NameOf(look);
             CheckRingLabels(workspace.run().cluster(), ui, where);
@@ -242,9 +243,9 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
     for (const Look& look : looks) {
         exports::OffscreenRenderer screen(look.size);
         views::UiState ui;
-        ui.theme = look.theme;
-        ui.language = look.language;
-        ui.reduced_motion = true;
+        ui.settings.theme = look.theme;
+        ui.settings.language = look.language;
+        ui.settings.reduced_motion = true;
         for (const raft::course::Scenario& lesson : core::Scenarios()) {
             if (lesson.lesson_number.empty()) continue;
             auto script = core::LoadScript(lesson.id);
@@ -283,8 +284,8 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                 : workspace.saved_run().document().SkipTo(200 * raft::sim::kMillisecond);
             for (int view = 0; view <= static_cast<int>(views::ViewById("server")); ++view) {
                 views::UiState ui;
-                ui.stage_view = static_cast<views::ViewKind>(view);
-                ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
+                ui.settings.stage_view = static_cast<views::ViewKind>(view);
+                ui.settings.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
                 ui.picture.selected_target = {raft::course::TargetKind::kServer,
                                               static_cast<std::size_t>(view) % 3, 0};
                 for (int picture = view; picture < view + positions; ++picture) {

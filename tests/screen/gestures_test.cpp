@@ -29,7 +29,7 @@ constexpr const char* kLed = "cluster 5\ntimeout S1\nrun 100ms\n";
 // A paused sandbox.
 struct Sandbox {
     core::Workspace workspace;
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver;
 
     explicit Sandbox(const std::string& script = kLed, Vec2 size = kSizes[0])

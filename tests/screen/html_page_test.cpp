@@ -27,7 +27,7 @@ bool Has(const std::string& text, const std::string& part) {
 // A user who has only the HTML.
 struct Reader {
     core::Workspace workspace;
-    views::UiState ui{.reduced_motion = true, .today = 20'000};
+    views::UiState ui{.settings = {.reduced_motion = true}, .today = 20'000};
     InputDriver driver{workspace, ui};
 
     explicit Reader(core::LoadedScript script) : workspace(std::move(script)) {
@@ -433,7 +433,7 @@ TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
     for (const char* const part : {"type=\"radio\"", "role=\"switch\""})
         CHECK(Has(reader.page().parts[HtmlPage::kDialog], part));
     reader.Press("Single-key shortcuts");
-    CHECK_FALSE(reader.ui.uses_single_key_shortcuts);
+    CHECK_FALSE(reader.ui.settings.uses_single_key_shortcuts);
 }
 
 TEST_CASE("HTML: an exam has a table, and its score lists the topics to review") {

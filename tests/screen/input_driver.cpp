@@ -44,7 +44,8 @@ void InputDriver::LoadFonts() {
 void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     if (workspace_.quit_requested()) return;
     ImGuiIO& io = ImGui::GetIO();
-    ui_.scale = views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.user_ui_scale;
+    ui_.scale =
+        views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.settings.user_ui_scale;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
     shell::RunFrame(workspace_, ui_, fonts_, platform_, real);

@@ -43,7 +43,7 @@ constexpr render::Vec2 kLaptop{1280, 720};
 struct Student {
     const Device device;
     core::Workspace workspace;
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver;
 
     Student(Device input, const std::string& id)
@@ -363,7 +363,7 @@ TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts")
     Student student(Device::kKeys, "lesson-07-log-repair");
     student.SkipTo(State::kQuestion);
     for (const bool is_on : {false, true}) {
-        student.ui.uses_single_key_shortcuts = is_on;
+        student.ui.settings.uses_single_key_shortcuts = is_on;
         for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3}) student.Press(key);
         CHECK(student.workspace.saved_run().lesson().lesson_runner().answers().empty() == !is_on);
     }
@@ -469,7 +469,7 @@ TEST_CASE("glossary: the caption and the rules of the sandbox have terms too") {
     Student student(Device::kKeys, "lesson-01-leader-election");
     student.workspace.Apply(views::OpenSandbox{});
     student.Look();
-    student.ui.dock_view = views::ViewById("rules");
+    student.ui.settings.dock_view = views::ViewById("rules");
     student.Look();
     std::set<bool> in_dock;
     for (const auto& stop : student.ui.keyboard_focus.stops()) {

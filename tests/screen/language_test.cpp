@@ -109,7 +109,7 @@ std::string VisibleText(exports::OffscreenRenderer& screen, core::Workspace& wor
     std::string all;
     ui.picture.selected_target = {TargetKind::kServer, 0, 0};
     for (int view = 0; view < static_cast<int>(views::ViewById("events")); ++view) {
-        ui.stage_view = static_cast<ViewKind>(view);
+        ui.settings.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
         for (const DrawnWord& word : ReadFrameText().words) {
             if (word.box.min.y > kTopBar) all += word.text + "\n";
@@ -127,7 +127,7 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
         core::Workspace workspace = AtEnd(scenario.id);
         UiState ui;
         CHECK(VisibleText(screen, workspace, ui).find("任期") == std::string::npos);
-        ui.language = kChinese;
+        ui.settings.language = kChinese;
         const std::string chinese = VisibleText(screen, workspace, ui);
         CAPTURE(scenario.id);
         CHECK(chinese.find(scenario.use_student_names ? "学期" : "任期") != std::string::npos);
@@ -145,13 +145,13 @@ TEST_CASE("language: class names replace all server names and role terms") {
     for (const char* scenario : {"first-election", "leader-crash", "joint-consensus"}) {
         core::Workspace workspace = AtEnd(scenario);
         UiState ui;
-        ui.uses_classroom_names = true;
+        ui.settings.uses_classroom_names = true;
         // The timeline and the inspector show commands, with their usual server names.
         ui.in_present_mode = true;
         for (const std::string& word : LatinWords(VisibleText(screen, workspace, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }
-        ui.language = kChinese;
+        ui.settings.language = kChinese;
         const std::string chinese = VisibleText(screen, workspace, ui);
         for (const std::string word : {"领导者", "任期", "跟随者", "集群"}) {
             if (chinese.find(word) != std::string::npos)

@@ -26,13 +26,13 @@ using Stop = render::KeyboardFocus::Stop;
 struct Reader {
     exports::OffscreenRenderer& screen;
     core::Workspace workspace;
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
 
     Reader(exports::OffscreenRenderer& renderer, const std::string& id, float zoom)
         : Reader(renderer, core::LoadScript(id).value(), zoom) {}
     Reader(exports::OffscreenRenderer& renderer, core::LoadedScript script, float zoom)
         : screen(renderer), workspace(std::move(script)) {
-        ui.user_ui_scale = zoom;
+        ui.settings.user_ui_scale = zoom;
     }
     void Look() {
         for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
@@ -113,7 +113,7 @@ void CheckLessons(exports::PixelSize size, float zoom, raft::Language language) 
     for (const raft::course::Scenario& lesson : core::Scenarios()) {
         if (lesson.lesson_number.empty()) continue;
         Reader reader(screen, lesson.id, zoom);
-        reader.ui.language = language;
+        reader.ui.settings.language = language;
         for (std::size_t page = 1; reader.workspace.saved_run().narration().state != State::kEnded;
              ++page) {
             reader.workspace.run().GoToPage(page);
@@ -133,7 +133,7 @@ TEST_CASE("large text: a question grows at least in proportion to the zoom") {
         const float usual_width = FirstWordWidth();
         for (const float zoom : {1.1F, 1.25F, 1.5F, 2.0F, 3.0F}) {
             CAPTURE(zoom);
-            reader.ui.user_ui_scale = zoom;
+            reader.ui.settings.user_ui_scale = zoom;
             CheckPage(reader, "question-" + std::to_string(size.width) + "-" +
                                   std::to_string(static_cast<int>(zoom * 100)));
             // Glyphs are rounded to whole pixels.

@@ -108,7 +108,7 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
     const std::vector<exports::Figure> pages = exports::DrawDeckPages(deck.value(), false);
     core::Workspace workspace(script);
     workspace.Narrate();
-    views::UiState ui{.language = language};
+    views::UiState ui{.settings = {.language = language}};
     exports::HeadlessImgui printer({1280, 720}, false);
     exports::OffscreenRenderer window({1280, 720});
     for (std::size_t number = 0; number < pages.size(); ++number) {
@@ -155,7 +155,7 @@ std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::
 
 TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' labels") {
     core::Workspace workspace(core::LoadBuiltin("lecture-2").value());
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
     workspace.Apply(views::GoToSlide{24});

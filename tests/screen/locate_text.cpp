@@ -53,7 +53,7 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     views::UiState ui;
     if (start) ui.Open(views::Screen::kStart);
     if (const auto tab = views::FindViewById(panel == "dock" ? "events" : panel))
-        ui.dock_view = *tab;
+        ui.settings.dock_view = *tab;
     ui.lists_events = panel == "events";
     const bool menu = panel == "menu";
     unsigned server = 0;

@@ -364,7 +364,7 @@ void Trial::Do(const Input& input) {
 // As at the next start of the program.
 void Trial::OpenAgain() {
     if (reads_ && !HasAutosave(workspace_.open_script())) {
-        ui_.last_shown = LastShownOf(workspace_);
+        ui_.settings.last_shown = LastShownOf(workspace_);
         workspace_ = std::move(core::StartWorkspace({}, ui_, "").value());
         return;
     }

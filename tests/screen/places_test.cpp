@@ -44,9 +44,9 @@ class Program {
     // Quits, if it is running, and starts again.
     void Start() {
         if (workspace) workspace->Flush();
-        ui = {.reduced_motion = true,
-              .progress = ui.progress,
-              .last_shown = workspace ? LastShownOf(*workspace) : ""};
+        ui = {.settings = {.reduced_motion = true,
+                           .last_shown = workspace ? LastShownOf(*workspace) : ""},
+              .progress = ui.progress};
         driver.reset();
         workspace.emplace(
             std::move(core::StartWorkspace({}, ui, folder.autosave_folder()).value()));
@@ -119,7 +119,8 @@ std::string ContentOf(const core::Run& run) {
 
 std::string LookOf(const views::UiState& ui) {
     return "page " + std::to_string(static_cast<int>(ui.screen)) +
-           (ui.in_present_mode ? ", presented in theme " + std::string(NameOf(ui.theme)) : "") +
+           (ui.in_present_mode ? ", presented in theme " + std::string(NameOf(ui.settings.theme))
+                               : "") +
            (ui.shows_title_slide ? ", title slide" : "");
 }
 
@@ -381,12 +382,12 @@ TEST_CASE("places: Start over keeps the tab and the pause") {
         program.Do(views::OpenSandbox{});
         program.Do(views::RunCommandText{"run 400ms"});
         program.Do(plays ? views::WorkspaceIntent(views::Play{}) : views::Pause{});
-        program.ui.dock_view = views::ViewById("rules");
+        program.ui.settings.dock_view = views::ViewById("rules");
         program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
         program.Settle();
         CHECK(program.run().cluster().now() == 0);
         CHECK(program.run().playing() == plays);
-        CHECK(program.ui.dock_view == views::ViewById("rules"));
+        CHECK(program.ui.settings.dock_view == views::ViewById("rules"));
     }
 }
 
@@ -651,7 +652,7 @@ TEST_CASE("own lecture: one that is larger than a link is resumed, but not linke
     program.Do(views::GoToSlide{4});
     program.Start();
     CHECK(program.run().narration().page == 4);
-    program.ui.link_base_url = "https://example.org/";
+    program.ui.settings.link_base_url = "https://example.org/";
     program.Search("Copy link");
     CHECK(program.ui.toast_text.starts_with("a link holds at most"));
 }
@@ -760,7 +761,7 @@ TEST_CASE("timeline: it names actions in the user's language") {
     Program program;
     program.Do(views::RunCommandText{"crash S3"});
     CHECK(FindFrameText("crashS3"));
-    program.ui.language = raft::explain::NextLanguage(program.ui.language);
+    program.ui.settings.language = raft::explain::NextLanguage(program.ui.settings.language);
     program.Settle();
     CHECK_FALSE(FindFrameText("crashS3"));
 }
@@ -802,7 +803,7 @@ TEST_CASE("own lesson: its link has the script and the page, but no actions") {
     program.folder.Write("own.raft", text);
     program.Do(views::OpenScenario{"own.raft"});
     program.Do(views::RunCommandText{"crash S2"});
-    program.ui.link_base_url = "https://example.org/";
+    program.ui.settings.link_base_url = "https://example.org/";
     program.Search("Copy link");
     const core::Link link = core::ParseLink(ImGui::GetClipboardText()).value();
     CHECK((link.embedded_script == text && link.page == 1 && link.actions.empty()));

@@ -50,7 +50,7 @@ class Window {
     Window(const std::string& script, views::ViewKind tab) : workspace(AsSandbox(script)) {
         workspace.run().document().FinishScript();
         Draw();
-        ui.dock_view = tab;
+        ui.settings.dock_view = tab;
     }
 
     void Do(const views::Intent& intent) {

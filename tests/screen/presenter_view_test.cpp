@@ -172,7 +172,7 @@ TEST_CASE("presenter view: Blank hides the slide but not the notes, and a second
 
 TEST_CASE("presenter view: its buttons work without single-key shortcuts, and their keys do not") {
     TwoScreens screens;
-    screens.ui.uses_single_key_shortcuts = false;
+    screens.ui.settings.uses_single_key_shortcuts = false;
     screens.Click("Blank");
     CHECK(screens.ui.is_screen_blank);
     screens.Click("Blank");
@@ -185,7 +185,7 @@ TEST_CASE("presenter view: its buttons work without single-key shortcuts, and th
 TEST_CASE("presenter view: the link with which the projector goes on alone opens the same slide") {
     TwoScreens screens;
     screens.Press(ImGuiKey_End);
-    screens.ui.theme = render::ThemeKind::kDark;
+    screens.ui.settings.theme = render::ThemeKind::kDark;
     const core::Link link =
         core::ParseLink(shell::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
     CHECK(link.theme == render::ThemeKind::kDark);

@@ -97,7 +97,7 @@ TEST_CASE("sandbox: on a phone, the buttons have labels, and no tab moves the cl
         const std::vector<render::Vec2> centers =
             views::LastRingLayout(window.ui.script_view_state).node_centers;
         for (const views::ViewKind tab : {views::ViewById("rules"), views::ViewById("logs")}) {
-            window.ui.dock_view = tab;
+            window.ui.settings.dock_view = tab;
             window.Settle();
             CHECK(views::LastRingLayout(window.ui.script_view_state).node_centers == centers);
         }
@@ -136,7 +136,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
             for (const float text_scale : {1.0F, 2.0F}) {
                 INFO(id, " at ", text_scale);
                 Window window(size, id);
-                window.ui.scale = window.ui.user_ui_scale = text_scale;
+                window.ui.scale = window.ui.settings.user_ui_scale = text_scale;
                 if (window.ui.in_present_mode) window.Apply(views::GoToSlide{5});
                 window.Settle();
                 CheckToastAvoids(window,
@@ -179,9 +179,10 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
             workspace.Apply(views::RunCommandText{line});
         }
         for (unsigned look = 0; look < 12; ++look) {
-            views::UiState ui{.theme = render::kThemeKinds[look % 3],
-                              .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese,
-                              .in_present_mode = look >= 6};
+            views::UiState ui{
+                .settings = {.theme = render::kThemeKinds[look % 3],
+                             .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese},
+                .in_present_mode = look >= 6};
             INFO(servers, " servers, look ", look);
             for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             REQUIRE(workspace.run().cluster().servers().size() == std::stoul(servers));
@@ -203,7 +204,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
     core::Workspace workspace =
         PlayedToEnd("cluster 3\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
-    views::UiState ui{.dock_view = views::ViewById("events")};
+    views::UiState ui{.settings = {.dock_view = views::ViewById("events")}};
     InputDriver driver{workspace, ui};
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     REQUIRE(FindFrameText("hadasplitvote"));
@@ -216,7 +217,7 @@ TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
 
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
     core::Workspace workspace{ScriptOf("seed 2\ncluster 5\n")};
-    views::UiState ui{.dock_view = views::ViewById("events")};
+    views::UiState ui{.settings = {.dock_view = views::ViewById("events")}};
     InputDriver driver{workspace, ui};
     const auto text_in = [&](const render::Rect& area) {
         driver.DrawFrame();
@@ -261,16 +262,16 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     core::Workspace workspace{core::LoadScript("split-vote").value()};
     views::UiState ui;
     InputDriver driver{workspace, ui};
-    REQUIRE(ui.dock_view == views::ViewById("terms"));
+    REQUIRE(ui.settings.dock_view == views::ViewById("terms"));
     workspace.Apply(views::OpenScenario{"lesson-04-log-replication"});
     driver.DrawFrame();
     workspace.Apply(views::PageRequest{views::PageRequest::Kind::kBeginSideRun});
     driver.DrawFrame();
-    CHECK(ui.dock_view == views::ViewById("logs"));
+    CHECK(ui.settings.dock_view == views::ViewById("logs"));
     // A later choice by the user is kept.
-    ui.dock_view = views::ViewById("terms");
+    ui.settings.dock_view = views::ViewById("terms");
     driver.DrawFrame();
-    CHECK(ui.dock_view == views::ViewById("terms"));
+    CHECK(ui.settings.dock_view == views::ViewById("terms"));
 }
 
 TEST_CASE("sandbox: a script that stops early says so, and safety is not said to hold") {

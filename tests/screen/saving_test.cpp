@@ -91,7 +91,7 @@ struct Window {
     void Relaunch() {
         workspace.autosaves().UseFolder(folder.autosave_folder());
         workspace.Flush();
-        ui.last_shown = LastShownOf(workspace);
+        ui.settings.last_shown = LastShownOf(workspace);
         workspace = std::move(core::StartWorkspace({}, ui, folder.autosave_folder()).value());
         Settle();
     }
@@ -122,7 +122,7 @@ struct Window {
     std::filesystem::path previous_folder = std::filesystem::current_path();
     TempDir folder;
     core::Workspace workspace{core::SandboxScript()};
-    views::UiState ui{.reduced_motion = true};
+    views::UiState ui{.settings = {.reduced_motion = true}};
     InputDriver driver{workspace, ui};
 };
 
@@ -614,7 +614,7 @@ TEST_CASE("saving: a toast gives way to a dialog") {
 TEST_CASE("saving: a field refuses too much text, and never cuts it") {
     Window window;
     const std::string address = "https://example.org/" + std::string(5000, 'a') + "/";
-    window.ui.link_base_url = address;
+    window.ui.settings.link_base_url = address;
     window.OpenDialog(Dialog::kSettings);
     window.driver.Click(FindFrameText("Siteaddress").value() + render::Vec2{200, 4});
     window.Settle();
@@ -623,7 +623,7 @@ TEST_CASE("saving: a field refuses too much text, and never cuts it") {
     window.driver.Type("Z");
     window.Settle();
     CHECK(FindFrameText("toolong"));
-    CHECK((window.ui.link_base_url == raft::ReplaceAll(address, "a/", "/")));
+    CHECK((window.ui.settings.link_base_url == raft::ReplaceAll(address, "a/", "/")));
 }
 
 TEST_CASE("saving: Undo returns to the caption of its action, and the next one follows again") {

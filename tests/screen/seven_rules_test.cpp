@@ -124,7 +124,7 @@ class Model {
         window.workspace.reset();
         window.ui = {};
         window.settings.emplace(folder_.At("settings.json")).Load(window.ui);
-        window.ui.last_shown = last_shown;
+        window.ui.settings.last_shown = last_shown;
         window.workspace =
             std::move(core::StartWorkspace({}, window.ui, folder_.autosave_folder()).value());
         window.written_ids.clear();

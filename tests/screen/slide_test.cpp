@@ -26,7 +26,7 @@ std::vector<DrawnWord> WordsOf(core::Workspace& workspace, std::vector<const cha
     cli::RenderOptions options;
     REQUIRE_FALSE(cli::ParseRenderOptions(args, options).has_value());
     views::UiState ui = exports::UiStateFor(options, workspace.run().script());
-    ui.scale = ui.user_ui_scale;
+    ui.scale = ui.settings.user_ui_scale;
     const NullBackend screen(1280, 720);
     const render::UiFonts fonts = shell::LoadFonts(1);
     for (int i = 0; i < 3; ++i) {

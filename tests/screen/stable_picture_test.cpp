@@ -312,7 +312,7 @@ std::vector<std::string> OverlapsOf(views::UiState& ui) {
 TEST_CASE("stable picture: on a phone, a core lesson hides nothing, at rest or on its way") {
     const auto read = [](const std::string& id, raft::Language language) {
         core::Workspace workspace(core::LoadScript(id).value());
-        views::UiState ui{.language = language, .reduced_motion = true};
+        views::UiState ui{.settings = {.language = language, .reduced_motion = true}};
         InputDriver driver(workspace, ui, {390, 664});
         const auto draw = [&] {
             for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
@@ -375,7 +375,7 @@ TEST_CASE("stable picture: a lesson's cluster keeps its size when the logs appea
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 664}}) {
         core::Workspace workspace(ScriptOf(
             "# lesson: 1\ncluster 3\nshow ring\nsay \"One.\"\nshow ring logs\nsay \"Two.\"\n"));
-        views::UiState ui{.reduced_motion = true};
+        views::UiState ui{.settings = {.reduced_motion = true}};
         InputDriver driver(workspace, ui, size);
         const auto area_on = [&](std::size_t page) {
             workspace.run().GoToPage(page);
@@ -396,8 +396,8 @@ TEST_CASE("stable picture: a note on a server stays in the cluster, whichever ta
     for (const views::ViewKind tab : {views::ViewById("events"), views::ViewById("terms"),
                                       views::ViewById("diagram"), views::ViewById("roles")}) {
         CAPTURE(static_cast<int>(tab));
-        views::UiState ui{.reduced_motion = true};
-        ui.dock_view = tab;
+        views::UiState ui{.settings = {.reduced_motion = true}};
+        ui.settings.dock_view = tab;
         InputDriver driver(workspace, ui);
         for (int i = 0; i < 3; ++i) driver.DrawFrame(0);
         const std::vector<render::Rect>& notes = ui.view_state.Of<views::PictureBoxes>().notes;

@@ -22,7 +22,7 @@ std::string clipboard;
 
 struct EditorFixture {
     core::Workspace workspace;
-    views::UiState ui{.link_base_url = "https://example.org/"};
+    views::UiState ui{.settings = {.link_base_url = "https://example.org/"}};
     InputDriver driver{workspace, ui};
 
     explicit EditorFixture(const std::string& script = "cluster 3\n")
@@ -127,9 +127,9 @@ TEST_CASE("state editor: opening it over a drawing does not change the saved tab
             "cluster 2\ngiven S1 term 3 log [1 3 2] draw-only\ngiven S2 term 3 log [1] "
             "draw-only\n");
         REQUIRE(fixture.workspace.run().history().cluster().is_draw_only());
-        fixture.ui.state_editor_cells = saved;
+        fixture.ui.settings.state_editor_cells = saved;
         fixture.Open();
-        CHECK(fixture.ui.state_editor_cells == saved);
+        CHECK(fixture.ui.settings.state_editor_cells == saved);
         fixture.Click("Loadcluster");
         CHECK(FindFrameText("132"));
     }
@@ -152,7 +152,7 @@ TEST_CASE("state editor: a row can be marked as crashed, and runs that way") {
     fixture.Open();
     for (const char* const role : {"Follower", "Leader", "Candidate"}) fixture.Click(role);
     CHECK(FindFrameText("Crashed"));
-    CHECK(fixture.ui.state_editor_cells.back() == "down");
+    CHECK(fixture.ui.settings.state_editor_cells.back() == "down");
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
     CHECK_FALSE(fixture.workspace.run().cluster().servers().back().up());
 }
@@ -236,7 +236,7 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     // No view may rely on a well-formed log.
     fixture.ui.picture.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     for (std::size_t view = 0; view < std::size(views::kViewSpecs); ++view) {
-        fixture.ui.stage_view = static_cast<views::ViewKind>(view);
+        fixture.ui.settings.stage_view = static_cast<views::ViewKind>(view);
         fixture.Settle();
     }
 }

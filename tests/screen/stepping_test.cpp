@@ -84,7 +84,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: each press has its own caption, and Back
 
 TEST_CASE_FIXTURE(Classroom,
                   "stepping: Rules follows both sizes, and a small step has the fields") {
-    ui.dock_view = views::ViewById("rules");
+    ui.settings.dock_view = views::ViewById("rules");
     Settle();
     const std::string candidate_rules = TextIn(ui.layout.tabbed_panel);
     driver.PressWith(ImGuiMod_Shift, ImGuiKey_RightArrow);
@@ -113,11 +113,11 @@ TEST_CASE_FIXTURE(Classroom, "stepping: the tabs do not give away a hidden capti
             CHECK((text.find("Thisstepishidden") == std::string::npos) == is_open);
         }
     };
-    ui.dock_view = views::ViewById("events");
+    ui.settings.dock_view = views::ViewById("events");
     check_tab("waselected");
     ui.lists_events = true;
     check_tab("leader");
-    ui.dock_view = views::ViewById("rules");
+    ui.settings.dock_view = views::ViewById("rules");
     check_tab("3of3requiredvotes");
 }
 
@@ -155,8 +155,9 @@ TEST_CASE("stepping: captions and controls are whole, on a projector and on a ph
         core::Workspace workspace =
             PlayedToEnd(std::string(kCandidacy) + "run 100ms\nput x 1\nrun 100ms\nadd S6\n");
         for (int press = 0; press < 12; ++press) {
-            views::UiState ui{.language = press % 3 == 2 ? kChinese : raft::Language::kEnglish,
-                              .in_present_mode = press % 2 == 1};
+            views::UiState ui{
+                .settings = {.language = press % 3 == 2 ? kChinese : raft::Language::kEnglish},
+                .in_present_mode = press % 2 == 1};
             INFO("phone ", is_phone, ", press ", press);
             workspace.Apply(views::StepForward{});
             PlayFor(workspace, 2 * raft::sim::kSecond);
@@ -173,7 +174,7 @@ TEST_CASE("stepping: captions and controls are whole, on a projector and on a ph
 }
 
 TEST_CASE_FIXTURE(Classroom, "stepping: the window highlights a step, and again after Back") {
-    ui.dock_view = views::ViewById("events");  // The Rules tab has a highlight of its own.
+    ui.settings.dock_view = views::ViewById("events");  // The Rules tab has a highlight of its own.
     Press(ImGuiKey_RightArrow);
     const std::vector<float> votes = HighlightCoordinates();
     CHECK_FALSE(votes.empty());

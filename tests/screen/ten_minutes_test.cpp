@@ -70,7 +70,7 @@ struct Window {
     explicit Window(raft::Language language) {
         workspace.NarrateLaterScripts();
         driver.LoadFonts();
-        ui.language = language;
+        ui.settings.language = language;
         ui.screen = views::Screen::kStart;
         Settle();
     }

@@ -65,7 +65,7 @@ void Analyses::RestartExperiment(views::UiState& ui) {
     raft::sim::TokenReader reader(ui.experiment_arguments, {});
     raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) {
-        ui.toast_text = reader.error()->text.In(ui.language);
+        ui.toast_text = reader.error()->text.In(ui.settings.language);
         ui.experiment_arguments = experiment_arguments_;
         plan = raft::verify::ParseValidPlan(experiment_arguments_);
     }

@@ -373,7 +373,7 @@ Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
         history.branch(),
         positions.empty() ? history.branches()[history.branch()].end_position : positions.back()};
     std::string text = raft::course::HeaderComments("title", run.script().title);
-    if (ui.uses_classroom_names) text += "# names: class\n";
+    if (ui.settings.uses_classroom_names) text += "# names: class\n";
     const bool has_render_line = request.options.figure && !request.options.output_path.empty();
     // The window then has all panels as soon as it opens the script.
     if (has_render_line) text.append(raft::course::kOpensCompleteLine).append("\n");

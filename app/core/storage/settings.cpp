@@ -1,9 +1,8 @@
-// Converts the persistent part of `UiState` to and from JSON, validating each value.
+// Converts the settings and the progress to and from JSON, validating each value.
 // Unknown keys are ignored.
 #include "app/core/storage/settings.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <filesystem>
 #include <optional>
@@ -22,37 +21,10 @@ namespace app::core {
 
 namespace {
 
-using views::Arrangement;
+using views::Settings;
 using views::UiState;
 
-template <class Value>
-struct Named {
-    const char* name;
-    Value value;
-};
-
-constexpr std::array<Named<Arrangement>, 2> kArrangements{
-    {{"ring", Arrangement::kRing}, {"by-hand", Arrangement::kCustom}}};
-
-template <class Table, class Value>
-const char* NameIn(const Table& table, Value value) {
-    for (const auto& row : table) {
-        if (row.value == value) return row.name;
-    }
-    return table.front().name;
-}
-
-// This and the following are parsers for one kind of value. They return nullopt if it is invalid.
-template <class Table>
-auto NamedIn(const Table& table) {
-    return [&table](const Json& value) {
-        using Value = decltype(table.front().value);
-        for (const auto& row : table) {
-            if (value == row.name) return std::optional<Value>(row.value);
-        }
-        return std::optional<Value>();
-    };
-}
+// Each of these parses one kind of value, and returns nullopt if it is invalid.
 
 // A string that `parse` accepts.
 template <class Parse>
@@ -98,24 +70,24 @@ std::optional<std::vector<render::Vec2>> Places(const Json& value) {
 }
 
 // Visits the Boolean settings by key, for both loading and saving.
-template <class Ui, class Visit>
-void ForFlags(Ui& ui, Visit visit) {
-    visit("class-names", ui.uses_classroom_names);
-    visit("reduced-motion", ui.reduced_motion);
-    visit("single-key-shortcuts", ui.uses_single_key_shortcuts);
-    visit("suggestions", ui.shows_suggestions);
-    visit("start-page", ui.show_start_page_at_launch);
-    visit("figure-serif", ui.figure_uses_serif);
-    visit("window-maximized", ui.is_window_maximized);
+template <class AnySettings, class Visit>
+void ForFlags(AnySettings& settings, Visit visit) {
+    visit("class-names", settings.uses_classroom_names);
+    visit("reduced-motion", settings.reduced_motion);
+    visit("single-key-shortcuts", settings.uses_single_key_shortcuts);
+    visit("suggestions", settings.shows_suggestions);
+    visit("start-page", settings.show_start_page_at_launch);
+    visit("figure-serif", settings.figure_uses_serif);
+    visit("window-maximized", settings.is_window_maximized);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.
-template <class Ui, class Visit>
-void ForLengths(Ui& ui, Visit visit) {
-    visit("side-width", ui.side_panel_width);
-    visit("logs-height", ui.logs_height);
-    visit("window-width", ui.window_size.x);
-    visit("window-height", ui.window_size.y);
+template <class AnySettings, class Visit>
+void ForLengths(AnySettings& settings, Visit visit) {
+    visit("side-width", settings.side_panel_width);
+    visit("logs-height", settings.logs_height);
+    visit("window-width", settings.window_size.x);
+    visit("window-height", settings.window_size.y);
 }
 
 // ---- The progress ----
@@ -198,39 +170,37 @@ StudentProgress ProgressFrom(const Json& json) {
 
 // ---- The file ----
 
-// Returns all settings but the progress.
-Json PreferencesOf(const UiState& ui) {
-    Json settings = Json::object();
-    settings["format"] = 1;  // Lets a later release recognize and convert this layout.
-    settings["theme"] = render::NameOf(ui.theme);
-    settings["language"] = raft::CodeOf(ui.language);
-    settings["size"] = ui.user_ui_scale;
-    settings["main-view"] = views::RowOf(ui.stage_view).id;
-    settings["tab"] = views::RowOf(ui.dock_view).id;
-    settings["arrangement"] = NameIn(kArrangements, ui.server_arrangement);
+Json JsonOfSettings(const Settings& settings) {
+    Json json = Json::object();
+    json["format"] = 1;  // Lets a later release recognize and convert this layout.
+    json["theme"] = render::NameOf(settings.theme);
+    json["language"] = raft::CodeOf(settings.language);
+    json["size"] = settings.user_ui_scale;
+    json["main-view"] = views::RowOf(settings.stage_view).id;
+    json["tab"] = views::RowOf(settings.dock_view).id;
     Json places = Json::array();
-    for (const render::Vec2 at : ui.custom_server_positions) places.push_back({at.x, at.y});
-    settings["places"] = std::move(places);
-    ForFlags(ui, [&](const char* key, bool value) { settings[key] = value; });
+    for (const render::Vec2 at : settings.custom_server_positions) places.push_back({at.x, at.y});
+    json["places"] = std::move(places);
+    ForFlags(settings, [&](const char* key, bool value) { json[key] = value; });
     // Do not persist pupil names that a scenario has switched on temporarily.
-    settings["class-names"] = ui.uses_classroom_names && !ui.classroom_names_from_scenario;
-    ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
-    settings["last-shown"] = ui.last_shown;
-    settings["state-editor"] = ui.state_editor_cells;
-    settings["links"] = ui.link_base_url;
-    settings["figure-width"] = ui.figure_width_mm;
-    settings["figure-format"] = ui.figure_extension;
-    settings["clip-format"] = ui.clip_extension;
-    settings["slide-monitor"] = ui.slide_monitor_name;
-    return settings;
+    json["class-names"] = settings.uses_classroom_names && !settings.classroom_names_from_scenario;
+    ForLengths(settings, [&](const char* key, float value) { json[key] = value; });
+    json["last-shown"] = settings.last_shown;
+    json["state-editor"] = settings.state_editor_cells;
+    json["links"] = settings.link_base_url;
+    json["figure-width"] = settings.figure_width_mm;
+    json["figure-format"] = settings.figure_extension;
+    json["clip-format"] = settings.clip_extension;
+    json["slide-monitor"] = settings.slide_monitor_name;
+    return json;
 }
 
-std::string TextOfSettings(Json preferences, const StudentProgress& progress) {
-    preferences["progress"] = JsonOfProgress(progress);
-    return preferences.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+std::string TextOfSettings(Json settings, const StudentProgress& progress) {
+    settings["progress"] = JsonOfProgress(progress);
+    return settings.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-// Returns the preferences `saved` with the changes that lead from `base` to `own`.
+// Returns the settings `saved` with the changes that lead from `base` to `own`.
 Json WithChanges(Json saved, const Json& base, const Json& own) {
     for (const auto& [key, value] : own.items()) {
         if (!base.contains(key) || base[key] != value) saved[key] = value;
@@ -272,7 +242,7 @@ std::string SettingsPath() {
 }
 
 std::string SettingsText(const UiState& ui) {
-    return TextOfSettings(PreferencesOf(ui), ui.progress);
+    return TextOfSettings(JsonOfSettings(ui.settings), ui.progress);
 }
 
 std::string MergeProgress(StudentProgress& progress, const std::string& text) {
@@ -295,26 +265,25 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
                                "\" is invalid and was ignored");
         }
     };
-    load_setting("theme", ParsedBy(render::ThemeNamed), ui.theme);
-    load_setting("language", ParsedBy(&raft::LanguageOf), ui.language);
-    load_setting("size", NumberWithin(0.5F, 3), ui.user_ui_scale);
-    load_setting("main-view", ParsedBy(&views::FindViewById), ui.stage_view);
-    load_setting("tab", ParsedBy(&views::FindViewById), ui.dock_view);
-    load_setting("arrangement", NamedIn(kArrangements), ui.server_arrangement);
-    load_setting("places", Places, ui.custom_server_positions);
-    ForFlags(ui, [&](const char* key, bool& value) { load_setting(key, Flag, value); });
-    ForLengths(ui, [&](const char* key, float& value) {
+    load_setting("theme", ParsedBy(render::ThemeNamed), ui.settings.theme);
+    load_setting("language", ParsedBy(&raft::LanguageOf), ui.settings.language);
+    load_setting("size", NumberWithin(0.5F, 3), ui.settings.user_ui_scale);
+    load_setting("main-view", ParsedBy(&views::FindViewById), ui.settings.stage_view);
+    load_setting("tab", ParsedBy(&views::FindViewById), ui.settings.dock_view);
+    load_setting("places", Places, ui.settings.custom_server_positions);
+    ForFlags(ui.settings, [&](const char* key, bool& value) { load_setting(key, Flag, value); });
+    ForLengths(ui.settings, [&](const char* key, float& value) {
         load_setting(key, NumberWithin(0, kLengthMax), value);
     });
-    load_setting("state-editor", WordList, ui.state_editor_cells);
+    load_setting("state-editor", WordList, ui.settings.state_editor_cells);
     const auto text_of =
         ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
-    load_setting("last-shown", text_of, ui.last_shown);
-    load_setting("links", text_of, ui.link_base_url);
-    load_setting("figure-width", NumberWithin(40, 1000), ui.figure_width_mm);
-    load_setting("figure-format", text_of, ui.figure_extension);
-    load_setting("clip-format", text_of, ui.clip_extension);
-    load_setting("slide-monitor", text_of, ui.slide_monitor_name);
+    load_setting("last-shown", text_of, ui.settings.last_shown);
+    load_setting("links", text_of, ui.settings.link_base_url);
+    load_setting("figure-width", NumberWithin(40, 1000), ui.settings.figure_width_mm);
+    load_setting("figure-format", text_of, ui.settings.figure_extension);
+    load_setting("clip-format", text_of, ui.settings.clip_extension);
+    load_setting("slide-monitor", text_of, ui.settings.slide_monitor_name);
     if (settings.contains("progress")) ui.progress.Merge(ProgressFrom(settings["progress"]));
     return warnings;
 }
@@ -322,7 +291,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
 SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
 
 void SettingsFile::MarkSaved(const UiState& ui) {
-    saved_preferences_ = ToJsonLine(PreferencesOf(ui));
+    saved_settings_ = ToJsonLine(JsonOfSettings(ui.settings));
     saved_progress_clock_ = ui.progress.clock;
 }
 
@@ -352,7 +321,7 @@ bool SettingsFile::FollowOtherWindows(UiState& ui) {
 bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
     return !path_.empty() &&
            (!background_save_.last_save_succeeded() || ui.progress.clock != saved_progress_clock_ ||
-            ToJsonLine(PreferencesOf(ui)) != saved_preferences_);
+            ToJsonLine(JsonOfSettings(ui.settings)) != saved_settings_);
 }
 
 void SettingsFile::SaveIfDue(const UiState& ui, raft::sim::Micros elapsed) {
@@ -371,9 +340,9 @@ raft::LocalizedText SettingsFile::TakeNotice() {
 }
 
 void SettingsFile::Begin(const UiState& ui) {
-    if (background_save_.last_save_succeeded()) base_preferences_ = saved_preferences_;
+    if (background_save_.last_save_succeeded()) base_settings_ = saved_settings_;
     MarkSaved(ui);
-    background_save_.Begin([this, base = base_preferences_, own = saved_preferences_,
+    background_save_.Begin([this, base = base_settings_, own = saved_settings_,
                             progress = ui.progress]() -> Result<Done> {
         std::error_code error;
         const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
@@ -388,7 +357,7 @@ void SettingsFile::Begin(const UiState& ui) {
         }
         UiState saved{.progress = progress};
         (void)ApplySettings(text.value_or(own), saved);
-        Json merged = WithChanges(PreferencesOf(saved), Json::parse(base, nullptr, false),
+        Json merged = WithChanges(JsonOfSettings(saved.settings), Json::parse(base, nullptr, false),
                                   Json::parse(own, nullptr, false));
         return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
     });

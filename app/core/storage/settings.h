@@ -1,4 +1,4 @@
-// Loads and saves the user's settings: the persistent part of `UiState`.
+// Loads and saves `UiState::settings` and `UiState::progress`.
 //
 // They are a JSON object in raftarium/settings.json in the user's configuration directory
 // (`UserFolder::kSettings`), which is replaced atomically. A missing or invalid value
@@ -22,9 +22,9 @@ namespace views = render::views;
 // Returns the path of settings.json, or "" if there is no configuration directory.
 [[nodiscard]] std::string SettingsPath();
 
-// Serializes the persistent part of `ui`.
+// Serializes the settings and the progress of `ui`.
 [[nodiscard]] std::string SettingsText(const views::UiState& ui);
-// Parses `text` into the persistent part of `ui`, and merges its progress. Returns one message per
+// Parses `text` into the settings of `ui`, and merges its progress. Returns one message per
 // invalid value.
 [[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, views::UiState& ui);
 // Merges `text`, an earlier result of this function, into `progress`, and returns that as text.
@@ -64,9 +64,9 @@ class SettingsFile {
 
     std::string path_{};
     // At the last save that was started. The progress is too large to compare in every frame.
-    std::string saved_preferences_{};
+    std::string saved_settings_{};
     std::uint64_t saved_progress_clock_ = 0;
-    std::string base_preferences_{};  // At the last save before it that succeeded.
+    std::string base_settings_{};  // At the last save before it that succeeded.
     std::filesystem::file_time_type followed_write_time_{};
     raft::LocalizedText notice_{};  // While a save runs, only its thread uses this.
     BackgroundSave background_save_{};

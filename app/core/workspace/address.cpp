@@ -100,7 +100,7 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
             ui.toast_text =
                 raft::LocalizedText(
                     _("A link to an assignment opens only its page, without any actions."))
-                    .In(ui.language);
+                    .In(ui.settings.language);
         }
         link = {.page = link.page, .stops_at_unanswered = true};
     }
@@ -139,7 +139,7 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
     const auto link = ParseLink(text);
     const Result<Done> opened =
         link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
-    if (!opened.ok()) ui.toast_text = opened.error().In(ui.language);
+    if (!opened.ok()) ui.toast_text = opened.error().In(ui.settings.language);
     if (!opened.ok() || context.is_on_top || link.value().opened_screen == views::Screen::kRules)
         return;
     FollowOpenRuns(workspace, ui);  // The link decides the screen, and not an origin.

@@ -66,12 +66,12 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
 }
 
 void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
-    ui.language = link.language.value_or(ui.language);
-    ui.theme = link.theme.value_or(ui.theme);
+    ui.settings.language = link.language.value_or(ui.settings.language);
+    ui.settings.theme = link.theme.value_or(ui.settings.theme);
     if (link.main_view) views::PutOnStage(ui, *link.main_view);
     if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
     // Someone else's link does not replace the user's own site.
-    if (ui.link_base_url.empty()) ui.link_base_url = link.base_url;
+    if (ui.settings.link_base_url.empty()) ui.settings.link_base_url = link.base_url;
     ui.Open(link.experiment_arguments.empty() ? link.opened_screen.value_or(views::Screen::kRun)
                                               : views::Screen::kExperiments);
     if (ui.screen == views::Screen::kRules) ui.changed_rules = link.changed_rules;

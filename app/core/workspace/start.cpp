@@ -33,7 +33,7 @@ Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options,
 
 // The inverse of `LastShownOf`. A file that is gone is passed over.
 void OpenLastShown(Workspace& workspace, const views::UiState& ui) {
-    std::string_view rest = ui.last_shown;
+    std::string_view rest = ui.settings.last_shown;
     const auto id = ParseExactNumber<AutosaveId>(raft::TakeUpTo(rest, ' ')).value_or(0);
     const auto page = ParseExactNumber<std::size_t>(raft::TakeUpTo(rest, ' ')).value_or(0);
     if (id != 0) {

@@ -21,7 +21,7 @@ struct StartOptions {
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
 };
 
-// Returns a value for `UiState::last_shown`: the autosave of the script on screen or, if it has
+// Returns a value for `Settings::last_shown`: the autosave of the script on screen or, if it has
 // none, its source and its page.
 [[nodiscard]] std::string LastShownOf(const Workspace& workspace);
 

@@ -28,13 +28,14 @@ std::optional<views::ViewKind> RequestedTab(const views::ExportOptions& options)
 }
 
 // Enlarges the UI to the layout of a small window, since videos are read from far away.
-// REQUIRES: `ui.bare_layout` and `ui.theme` are set.
+// REQUIRES: `ui.bare_layout` and `ui.settings.theme` are set.
 void ScaleForVideo(views::UiState& ui, views::PixelSize size, const core::LoadedScript& script) {
     const render::Vec2 pixels{static_cast<float>(size.width), static_cast<float>(size.height)};
     const float height = HasLessonLayout(script.kind) ? 630 : 540;
     const float aspect = ui.bare_layout->main_view_only ? 1.3F : 16.0F / 9;
     const float scale = std::min(pixels.x / aspect, pixels.y) / height;
-    ui.user_ui_scale = scale / views::SuggestedScale(pixels) / render::MakeTheme(ui.theme).scale;
+    ui.settings.user_ui_scale =
+        scale / views::SuggestedScale(pixels) / render::MakeTheme(ui.settings.theme).scale;
 }
 
 }  // namespace
@@ -59,17 +60,17 @@ core::Workspace WorkspaceFor(const views::ExportOptions& options, core::LoadedSc
 views::UiState UiStateFor(const views::ExportOptions& options, const core::LoadedScript& script) {
     views::UiState ui;
     ui.is_screenshot = !options.video;
-    ui.theme = options.theme;
-    ui.language = options.language;
-    ui.uses_classroom_names = script.use_student_names;
+    ui.settings.theme = options.theme;
+    ui.settings.language = options.language;
+    ui.settings.uses_classroom_names = script.use_student_names;
     ui.picture.selected_target = options.selection;
-    ui.custom_server_positions = options.server_positions;
+    ui.settings.custom_server_positions = options.server_positions;
     ui.allows_partial_positions = true;
-    if (!options.server_positions.empty()) ui.server_arrangement = views::Arrangement::kCustom;
     if (IsSlide(options)) {
         ui.bare_layout = {.title = options.video ? options.video->title : "",
                           .main_view_only = options.main_view_only};
-        ui.dock_view = views::FindViewById(script.dock_view_id).value_or(views::ViewById("logs"));
+        ui.settings.dock_view =
+            views::FindViewById(script.dock_view_id).value_or(views::ViewById("logs"));
         ui.caption_open = options.video || options.page;
         if (options.video) ScaleForVideo(ui, options.size, script);
     }
@@ -77,12 +78,13 @@ views::UiState UiStateFor(const views::ExportOptions& options, const core::Loade
         if (panel.visibility_field != nullptr) ui.*panel.visibility_field = panel.should_open;
         if (panel.dialog) panel.should_open ? ui.Open(*panel.dialog) : ui.Close(*panel.dialog);
     }
-    if (const auto tab = RequestedTab(options)) ui.dock_view = *tab;
+    if (const auto tab = RequestedTab(options)) ui.settings.dock_view = *tab;
     // If the dock shows the requested view, swap the two.
     if (options.main_view) {
-        const views::ViewKind previous_main_view = ui.stage_view;
-        ui.stage_view = *options.main_view;
-        if (ui.dock_view == ui.stage_view) ui.dock_view = previous_main_view;
+        const views::ViewKind previous_main_view = ui.settings.stage_view;
+        ui.settings.stage_view = *options.main_view;
+        if (ui.settings.dock_view == ui.settings.stage_view)
+            ui.settings.dock_view = previous_main_view;
     }
     return ui;
 }
@@ -107,7 +109,8 @@ Result<core::Workspace> WorkspaceFor(core::Run& window, const views::UiState& wi
 Result<Figure> DrawRequestedFigure(core::Run& window, const views::UiState& window_ui,
                                    const views::ExportRequest& request) {
     if (request.experiment)
-        return DrawFigure(*request.experiment, window_ui.language, FigureOptions().width_mm, false);
+        return DrawFigure(*request.experiment, window_ui.settings.language,
+                          FigureOptions().width_mm, false);
     auto replay = WorkspaceFor(window, window_ui, request);
     if (!replay.ok()) return Error{replay.error()};
     views::UiState ui = UiStateFor(request.options, replay.value().run().script());

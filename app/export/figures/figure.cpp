@@ -419,7 +419,8 @@ class FigureLayout {
           options_(options),
           range_(range),
           width_(static_cast<float>(options.width_mm * kPointsPerMillimetre / kPointsPerUnit)),
-          theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
+          theme_(is_for_slides ? render::UnscaledTheme(ui.settings.theme)
+                               : render::MakeTheme(ui.settings.theme)),
           imgui_({width_, kHeightMax}, options.use_serif_font),
           draw_list_(ImGui::GetDrawListSharedData()),
           metrics_(draw_list_, imgui_.fonts()) {}
@@ -471,7 +472,7 @@ class FigureLayout {
             auto step = StepOf(shot);
             if (!step.ok()) return Error{step.error()};
             result.steps.emplace_back(std::move(step.value())).alt_text =
-                AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.language);
+                AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.settings.language);
         }
         // Draw the legends last, when all the marks that they must explain are known.
         for (std::size_t i = 0; i < shots_.size(); ++i)
@@ -486,7 +487,7 @@ class FigureLayout {
         // Measurements of this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
         if (range_.to) range_.to = std::max(*range_.to, run.history().now());
-        const Shot shot(run, options_, ui_.language);
+        const Shot shot(run, options_, ui_.settings.language);
         auto step = StepOf(shot);
         if (step.ok()) step.value().legend = LegendOf(shot);
         std::tie(log_columns_, ui_.view_state, range_) = measured;
@@ -824,7 +825,7 @@ class FigureLayout {
                 raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
                                  {{"time", raft::explain::TimeText(to)}})};
         }
-        ui_.stage_view = view;
+        ui_.settings.stage_view = view;
         // A slide is wider than it is high.
         const bool use_half_height = drawing_slides_ && view == views::ViewById("internals");
         // On a slide, the cluster has the scale of the logs, so that its text is as large.
@@ -890,7 +891,7 @@ class FigureLayout {
                                                                 : theme_.alarm;
             const auto missed_annotations =
                 views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
-                                shot.run->cluster(), ui_.language, color);
+                                shot.run->cluster(), ui_.settings.language, color);
             std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;
@@ -932,7 +933,7 @@ class FigureLayout {
             DrawParagraph(panels,
                           raft::FormatText(_("The changed rule: {what}"),
                                            {{"what", raft::sim::SpecOf(bug).description}})
-                              .In(ui_.language),
+                              .In(ui_.settings.language),
                           {theme_.bug_banner, theme_.font_size.tiny},
                           {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
         }
@@ -950,10 +951,11 @@ class FigureLayout {
         if (HasLogs() && HasLegend()) {
             draw_below(&views::DrawPicture<views::DrawLogsLegend>);
         } else if (log_columns_.has_bare_terms) {
-            DrawParagraph(panels,
-                          std::string(_("The number in an entry is its term.").In(ui_.language)),
-                          {theme_.text_muted, theme_.font_size.tiny},
-                          {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
+            DrawParagraph(
+                panels,
+                std::string(_("The number in an entry is its term.").In(ui_.settings.language)),
+                {theme_.text_muted, theme_.font_size.tiny},
+                {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
         }
         // A run with an injected bug must be marked as such. A ring with a legend does that itself.
         if (!HasLegend()) {
@@ -975,12 +977,13 @@ class FigureLayout {
             combined->FillRect(combined->area(), 0, theme_.panel_fill);
         }
         panels.DrawOn(*combined);
-        Figure figure{combined,
-                      options_.width_mm,
-                      options_.use_serif_font,
-                      shots_.front().run->script().title.In(ui_.language),
-                      AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.language),
-                      warnings_};
+        Figure figure{
+            combined,
+            options_.width_mm,
+            options_.use_serif_font,
+            shots_.front().run->script().title.In(ui_.settings.language),
+            AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.settings.language),
+            warnings_};
         const bool hides_servers = std::ranges::any_of(
             shots_, [](const Shot& shot) { return !shot.settings.hidden_servers.empty(); });
         for (const views::ViewKind view : options_.views) {
@@ -1113,12 +1116,12 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
               "fonts-liberation2 and rebuild it, or omit --font")};
     }
     Runs runs;
-    auto shots = ShotsOf(run, options, ui.language, runs);
+    auto shots = ShotsOf(run, options, ui.settings.language, runs);
     if (!shots.ok()) return Error{shots.error()};
     const auto range =
         core::RangeOf(shots.value().front().run->script(), options.range_start, options.range_end);
     if (!range.ok()) return Error{range.error()};
-    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
+    ui.settings.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
     ChooseContent(shots.value(), ui, chosen_options);
     bool has_grid = false;
@@ -1168,14 +1171,14 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     };
     const auto state = std::make_shared<State>();
     state->ui = ui;
-    state->ui.reduced_motion = true;
+    state->ui.settings.reduced_motion = true;
     state->options = options;
     std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
         const raft::sim::Cluster* const earlier_cluster =
             step.is_panel ? EarlierClusterOf(*step.run, shots) : nullptr;
-        Shot& shot = shots.emplace_back(*step.run, options, ui.language);
+        Shot& shot = shots.emplace_back(*step.run, options, ui.settings.language);
         shot.earlier_cluster = earlier_cluster;
         shot.folds_logs = step.folds_logs;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {

@@ -76,8 +76,8 @@ static Result<Deck> DrawDeckOf(core::Run& run, const views::UiState& window_ui,
         part.script = std::move(replay.value());
         part.script.title = open_script.title;
     }
-    part.script.use_student_names = window_ui.uses_classroom_names;
-    return DrawDeck({part}, {.language = window_ui.language});
+    part.script.use_student_names = window_ui.settings.uses_classroom_names;
+    return DrawDeck({part}, {.language = window_ui.settings.language});
 }
 
 static views::FigurePreview PreviewFigureOrSlides(core::Run& run, const views::UiState& window_ui,

@@ -767,10 +767,10 @@ struct Section {
 
 views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
     views::UiState ui;
-    ui.theme = options.theme;
-    ui.scale = 1 / render::MakeTheme(ui.theme).scale;
-    ui.language = options.language;
-    ui.uses_classroom_names = part.script.use_student_names;
+    ui.settings.theme = options.theme;
+    ui.scale = 1 / render::MakeTheme(ui.settings.theme).scale;
+    ui.settings.language = options.language;
+    ui.settings.uses_classroom_names = part.script.use_student_names;
     return ui;
 }
 
@@ -1194,15 +1194,15 @@ class SlideShow {
   public:
     SlideShow(const core::Run& run, const views::UiState& ui)
         : part_{run.script()},
-          options_{.language = ui.language, .theme = ui.theme},
-          slide_text_(ui.theme) {
-        part_.script.use_student_names = ui.uses_classroom_names;
+          options_{.language = ui.settings.language, .theme = ui.settings.theme},
+          slide_text_(ui.settings.theme) {
+        part_.script.use_student_names = ui.settings.uses_classroom_names;
     }
 
     [[nodiscard]] bool IsFor(const core::Run& run, const views::UiState& ui) const {
         using Line = raft::sim::Script::Line;
-        return ui.language == options_.language && ui.theme == options_.theme &&
-               ui.uses_classroom_names == part_.script.use_student_names &&
+        return ui.settings.language == options_.language && ui.settings.theme == options_.theme &&
+               ui.settings.uses_classroom_names == part_.script.use_student_names &&
                std::ranges::equal(run.script().script.lines, part_.script.script.lines, {},
                                   &Line::text, &Line::text);
     }

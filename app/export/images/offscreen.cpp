@@ -24,7 +24,7 @@ OffscreenRenderer::OffscreenRenderer(PixelSize size)
       platform_(DesktopPlatform()) {}
 
 void OffscreenRenderer::Frame(core::Workspace& workspace, views::UiState& ui, float seconds) {
-    ui.scale = scale_ * ui.user_ui_scale;
+    ui.scale = scale_ * ui.settings.user_ui_scale;
     imgui_.Frame([&] { shell::RunFrame(workspace, ui, imgui_.fonts(), platform_, 0); }, seconds);
 }
 

@@ -71,7 +71,8 @@ EventPlayer::End GoToStartOfVideo(core::Run& run, const VideoOptions& video,
 // Returns the new text on this page, with a line for each part.
 std::string TextOfPage(const raft::course::Narration& narration, const views::UiState& ui,
                        const std::vector<std::string>* server_names = nullptr) {
-    const raft::explain::Translator translator(ui.language, ui.uses_classroom_names, server_names);
+    const raft::explain::Translator translator(ui.settings.language,
+                                               ui.settings.uses_classroom_names, server_names);
     std::string text;
     const auto add = [&](const raft::LocalizedText& part) {
         if (!part.empty()) text += (text.empty() ? "" : "\n") + translator.Say(part);
@@ -368,7 +369,7 @@ std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
     finished_ = has_ended || !workspace_->saved_run().playing();
     if (!finished_) return 1;
     // The last image stays on screen, so it must not show a commit in the middle of its animation.
-    ui.reduced_motion = true;
+    ui.settings.reduced_motion = true;
     return 1 + hold_frames_;
 }
 
@@ -429,7 +430,7 @@ bool VideoTimeline::IsPastEnd() const {
 std::string VideoTimeline::Caption(views::UiState& ui) const {
     if (!narrated_) return shell::CaptionOf(workspace_->run(), ui);
     const raft::course::Narration narration = workspace_->run().narration();
-    const auto names = OwnNamesOf(workspace_->run().cluster(), ui.language);
+    const auto names = OwnNamesOf(workspace_->run().cluster(), ui.settings.language);
     return narration.state == PageState::kAnimating ? "" : TextOfPage(narration, ui, &names);
 }
 

@@ -229,7 +229,7 @@ bool WindowRecorder::Follow(views::UiState& ui) {
             ? raft::FormatText(_("Saved as {path}"),
                                {{"path", raft::LocalizedText(recording_->path)}})
             : recording_->result->error();
-    ui.toast_text = message.In(ui.language);
+    ui.toast_text = message.In(ui.settings.language);
     ui.recording_state = views::Recording::kOff;
     recording_.reset();
     return true;

@@ -42,8 +42,8 @@ struct ActionFixture : HeadlessScreen {
         app_state.script_path_or_id = "figure-8";
         app_state.has_web_address = true;
         app_state.undo_text = app_state.redo_text = _("A bookmark was set.");
-        ui.custom_server_positions = {{0.5F, 0.5F}};
-        ui.user_ui_scale = 1.25F;
+        ui.settings.custom_server_positions = {{0.5F, 0.5F}};
+        ui.settings.user_ui_scale = 1.25F;
         ui.can_swap_screens = true;
         ui.picture.selected_target = {raft::course::TargetKind::kServer, 2, 0};
         if (action != nullptr && action->title == _("Drop the selected message")) {
@@ -59,20 +59,21 @@ struct ActionFixture : HeadlessScreen {
 
     Effect After(Intents intents) {
         for (const Intent& intent : Frame()) intents.push_back(intent);
-        std::vector<double> looks{ui.user_ui_scale,
+        std::vector<double> looks{ui.settings.user_ui_scale,
                                   ui.pointer_zoom,
                                   static_cast<double>(ui.screen),
-                                  static_cast<double>(ui.theme),
-                                  static_cast<double>(ui.language),
-                                  static_cast<double>(ui.stage_view),
-                                  static_cast<double>(ui.dock_view),
-                                  static_cast<double>(ui.server_arrangement),
-                                  static_cast<double>(ui.custom_server_positions.size())};
+                                  static_cast<double>(ui.settings.theme),
+                                  static_cast<double>(ui.settings.language),
+                                  static_cast<double>(ui.settings.stage_view),
+                                  static_cast<double>(ui.settings.dock_view),
+                                  static_cast<double>(ui.settings.custom_server_positions.size()),
+                                  static_cast<double>(ui.settings.custom_server_positions.size())};
         for (const bool on :
-             {ui.uses_classroom_names, ui.reduced_motion, ui.in_present_mode, ui.fullscreen,
-              ui.swaps_screens, ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(),
-              ui.picture.menu_popup_opened, ui.picture.logs_show_progress, ui.is_screen_blank,
-              ui.uses_single_key_shortcuts, ui.captures_frame, ui.copies_captured_frame}) {
+             {ui.settings.uses_classroom_names, ui.settings.reduced_motion, ui.in_present_mode,
+              ui.fullscreen, ui.swaps_screens, ui.show_state_machines, ui.show_disks,
+              !ui.toast_text.empty(), ui.picture.menu_popup_opened, ui.picture.logs_show_progress,
+              ui.is_screen_blank, ui.settings.uses_single_key_shortcuts, ui.captures_frame,
+              ui.copies_captured_frame}) {
             looks.push_back(on ? 1 : 0);
         }
         for (const Dialog dialog : ui.dialogs) looks.push_back(static_cast<double>(dialog));
@@ -165,7 +166,7 @@ TEST_CASE("actions: the palette finds each action, and its keys do the same") {
 TEST_CASE("actions: without single-key shortcuts, no character key has an effect or is named") {
     {
         ActionFixture fixture;
-        fixture.ui.uses_single_key_shortcuts = false;
+        fixture.ui.settings.uses_single_key_shortcuts = false;
         fixture.Frame();
         const Effect nothing = fixture.After({});
         const Target selection = fixture.ui.picture.selected_target;
@@ -179,7 +180,7 @@ TEST_CASE("actions: without single-key shortcuts, no character key has an effect
             CHECK(fixture.After(fixture.PressChord(chord)) == nothing);
     }
     ActionFixture fixture;
-    fixture.ui.uses_single_key_shortcuts = false;
+    fixture.ui.settings.uses_single_key_shortcuts = false;
     CHECK(ShortcutLabel(SpecOf(Action::kCrash), fixture.ui).empty());
     CHECK(ShortcutLabel(SpecOf(Action::kHelp), fixture.ui) == "F1");
     CHECK(fixture.Press(ImGuiKey_Space) == Intents{Play{}});
@@ -205,7 +206,7 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     CHECK_FALSE(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_T).empty());
     CHECK(fixture.ShowsText("A leader has no election timer"));
-    fixture.ui.language = kChinese;
+    fixture.ui.settings.language = kChinese;
     fixture.app_state.undo_text = {};
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
     CHECK(fixture.ui.toast_text == "没有可撤销的操作。");
@@ -235,7 +236,7 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
         CHECK(fixture.Press(ImGuiKey_R, false, true).empty());
         CHECK(fixture.Press(ImGuiKey_Q, false, true) == Intents{Quit{}});
         fixture.Press(ImGuiKey_Equal, false, true);
-        CHECK(fixture.ui.user_ui_scale > 1.3F);
+        CHECK(fixture.ui.settings.user_ui_scale > 1.3F);
         CHECK(is_open());
         CHECK(fixture.Press(ImGuiKey_Escape).empty());
         CHECK_FALSE(is_open());
@@ -307,14 +308,14 @@ TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     fixture.Frame();
     for (int i = 0; i < 2; ++i) fixture.Press(ImGuiKey_DownArrow);
     fixture.Press(ImGuiKey_Enter);
-    CHECK(fixture.ui.language == kChinese);
+    CHECK(fixture.ui.settings.language == kChinese);
     for (int i = 0; i < 4; ++i) fixture.Press(ImGuiKey_DownArrow);
     fixture.Press(ImGuiKey_Space);
-    CHECK(fixture.ui.theme == ThemeKind::kDark);
+    CHECK(fixture.ui.settings.theme == ThemeKind::kDark);
     const Rect dialog = WindowRect("###settings");
     CHECK(dialog.max.y <= 720);
     ClickItem(fixture, dialog, {"###Projector"});
-    CHECK(fixture.ui.theme == ThemeKind::kProjector);
+    CHECK(fixture.ui.settings.theme == ThemeKind::kProjector);
 }
 
 }  // namespace render::views::actions_test

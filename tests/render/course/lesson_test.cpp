@@ -215,7 +215,7 @@ TEST_CASE("lesson: colors and the legend do not tell terms apart until terms are
     Lesson lesson(State::kWaiting);
     lesson.Play("isolate S1\ntimeout S2\nrun until leader S2\n");
     lesson.ui.Open(Dialog::kLegend);
-    const Color second_term = MakeTheme(lesson.ui.theme).Term(HueOf(2)).outline;
+    const Color second_term = MakeTheme(lesson.ui.settings.theme).Term(HueOf(2)).outline;
     for (const bool shows_terms : {false, true}) {
         if (shows_terms) lesson.app_state.narration.visible_parts->push_back(Part::kTerms);
         RecordingCanvas canvas;

@@ -197,7 +197,7 @@ TEST_CASE("figures: added and removed panels outlast a step and a language, and 
     CHECK(only_panel() == "S3 crashes: S3 crashed.");
     CHECK(shown.options.figure.value().views.size() == 2);
     ClickItem(screen, dialog, {"###Slides"});
-    screen.ui.language = kChinese;
+    screen.ui.settings.language = kChinese;
     CHECK(only_panel().starts_with("S3 崩溃"));
     CHECK(shown.is_slide_deck);
 }

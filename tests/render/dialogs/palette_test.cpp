@@ -66,7 +66,7 @@ TEST_CASE("palette: it opens the mock exam") {
 
 TEST_CASE("palette: in Chinese, the start of an action's English title is no invalid command") {
     OpenPalette palette("");
-    palette.ui.language = kChinese;
+    palette.ui.settings.language = kChinese;
     palette.Type("Add a book");
     palette.Enter();
     CHECK(palette.ui.IsOpen(Dialog::kBookmark));
@@ -127,7 +127,7 @@ TEST_CASE("palette: invalid input stays, with a translated error") {
     CHECK(palette.ShowsText("no server S9"));
     CHECK(palette.Enter().empty());
     CHECK(palette.ui.IsOpen(Dialog::kPalette));
-    palette.ui.language = kChinese;
+    palette.ui.settings.language = kChinese;
     palette.Frame();
     CHECK_FALSE(palette.ShowsText("no server S9"));
 }

@@ -60,7 +60,7 @@ TEST_CASE("bars: the title, an injected bug and a failed save are shown at any w
     for (const float width : {853.0F, 1024.0F, 1920.0F}) {
         for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
             HeadlessScreen screen({width, 768});
-            screen.ui.language = language;
+            screen.ui.settings.language = language;
             screen.Play("break count-old-terms\nbreak vote-without-log-check\n");
             screen.app_state.script_path_or_id = "figure-8";
             screen.app_state.title =
@@ -110,7 +110,7 @@ TEST_CASE("bars: an injected bug is named on a phone and in present mode") {
     for (const bool presenting : {false, true}) {
         HeadlessScreen screen(presenting ? Vec2{1280, 720} : Vec2{390, 844});
         screen.ui.in_present_mode = presenting;
-        screen.ui.stage_view = ViewById("terms");
+        screen.ui.settings.stage_view = ViewById("terms");
         screen.Frame();
         CHECK_FALSE(screen.ShowsText("Bug injected"));
         screen.Play("break count-old-terms\n");
@@ -125,7 +125,7 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     const Rect bar = screen.Layout().top_bar;
     CHECK(ClickItem(screen, bar, {"###sandbox"}) == std::vector<Intent>{OpenSandbox{}});
     ClickItem(screen, bar, {"###language"});
-    CHECK(screen.ui.language == kChinese);
+    CHECK(screen.ui.settings.language == kChinese);
     ClickItem(screen, bar, {"###badge"});
     CHECK(screen.ui.IsOpen(Dialog::kEvidence));
     CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);

@@ -18,7 +18,7 @@ constexpr const char* kTwoLeaders =
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
     // Use the widest panel, so that no text is truncated.
-    screen.ui.stage_view = ViewById("server");
+    screen.ui.settings.stage_view = ViewById("server");
     screen.Frame();
     screen.Frame();
 }
@@ -61,7 +61,7 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     // In the last line, S1 counts its own vote.
     const raft::explain::EventLine& sent = lines[lines.size() - 2];
     REQUIRE(sent.broadcast_copies.size() == 1);
-    screen.ui.stage_view = ViewById("events");
+    screen.ui.settings.stage_view = ViewById("events");
     screen.ui.lists_events = true;
     screen.Frame();
     screen.Frame();
@@ -76,10 +76,10 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
 TEST_CASE("event list: a click on a line asks why, on the stage and in the panel") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
-    screen.ui.dock_view = ViewById("events");
+    screen.ui.settings.dock_view = ViewById("events");
     screen.ui.lists_events = true;
     for (const bool enlarged : {false, true}) {
-        screen.ui.stage_view = enlarged ? ViewById("events") : ViewById("ring");
+        screen.ui.settings.stage_view = enlarged ? ViewById("events") : ViewById("ring");
         screen.ui.why_event_id.reset();
         screen.Frame();
         screen.Frame();
@@ -93,7 +93,7 @@ TEST_CASE("event list: a click on a line asks why, on the stage and in the panel
 
 TEST_CASE("event list: without events, it explains how to start") {
     HeadlessScreen screen;
-    screen.ui.dock_view = ViewById("events");
+    screen.ui.settings.dock_view = ViewById("events");
     screen.Frame();
     CHECK(screen.ShowsText("Nothing has happened yet."));
 }

@@ -36,8 +36,8 @@ TEST_CASE("glossary: a variable in the Server tab has a tooltip, in both languag
     for (const auto& [language, meaning] :
          {std::pair{raft::Language::kEnglish, "RPC"}, {kChinese, "RPC"}}) {
         HeadlessScreen screen;
-        screen.ui.language = language;
-        screen.ui.dock_view = ViewById("server");
+        screen.ui.settings.language = language;
+        screen.ui.settings.dock_view = ViewById("server");
         screen.ui.picture.selected_target = {TargetKind::kServer, 0, 0};
         screen.Frame();
         REQUIRE_FALSE(screen.ShowsText(meaning));

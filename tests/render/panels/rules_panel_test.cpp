@@ -44,7 +44,7 @@ void Focus(HeadlessScreen& screen, const raft::sim::Event* event) {
 
 TEST_CASE("rules: the highlight follows the focus, or a more recently selected event") {
     HeadlessScreen screen;
-    screen.ui.dock_view = ViewById("rules");
+    screen.ui.settings.dock_view = ViewById("rules");
     screen.Play(kElected);
     Focus(screen, Latest<raft::RoleChanged>(screen));
     CHECK(screen.ShowsText("2 of 2 required votes: {S1"));
@@ -61,7 +61,7 @@ TEST_CASE("rules: the highlight follows the focus, or a more recently selected e
 
 TEST_CASE("rules: a chosen handler stays during playback, until the user steps") {
     HeadlessScreen screen;
-    screen.ui.dock_view = ViewById("rules");
+    screen.ui.settings.dock_view = ViewById("rules");
     screen.Play(kElected);
     Focus(screen, Latest<raft::VoteJudged>(screen));
     screen.Run("Receiving InstallSnapshot");
@@ -81,7 +81,8 @@ TEST_CASE("rules: the deciding step is visible in a low panel") {
     RecordingCanvas paper;
     const Rect area{{0, 0}, {390, 150}};
     screen.DrawOn(paper, [&](const View& view) { DrawRules(view, area); });
-    const Rect band = paper.First(ShapeKind::kFill, MakeTheme(screen.ui.theme).change_fill).bounds;
+    const Rect band =
+        paper.First(ShapeKind::kFill, MakeTheme(screen.ui.settings.theme).change_fill).bounds;
     CHECK(band.min.y >= 30);
     CHECK(band.max.y <= area.max.y + 1);
 }
@@ -99,7 +100,7 @@ TEST_CASE("rules: every injected bug strikes out a rule and is named below it") 
         CHECK(std::ranges::any_of(paper.shapes(), [&](const Shape& shape) {
             return shape.text.starts_with("Bug " + name + ": ");
         }));
-        CHECK(paper.Count(ShapeKind::kLine, MakeTheme(screen.ui.theme).text_muted) > 0);
+        CHECK(paper.Count(ShapeKind::kLine, MakeTheme(screen.ui.settings.theme).text_muted) > 0);
     }
 }
 

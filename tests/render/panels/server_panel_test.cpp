@@ -16,7 +16,7 @@ constexpr const char* kCustom =
 
 void Look(HeadlessScreen& screen, const char* script, const raft::course::Target& target) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("server");
+    screen.ui.settings.stage_view = ViewById("server");
     screen.ui.picture.selected_target = target;
     screen.Frame();
     screen.Frame();

@@ -54,8 +54,8 @@ TEST_CASE("contrast: every line and arc of the cluster picture stands out from t
             CAPTURE(NameOf(kind));
             CAPTURE(servers);
             HeadlessScreen screen;
-            screen.ui.theme = kind;
-            screen.ui.reduced_motion = true;
+            screen.ui.settings.theme = kind;
+            screen.ui.settings.reduced_motion = true;
             screen.Play("cluster " + servers +
                         "\ntimeout S1\nrun until leader S1\ncrash S3\ncut S1 S2\nrun 30ms\n");
             screen.app_state.focused_event = nullptr;
@@ -100,7 +100,7 @@ TEST_CASE("contrast: the row that the arrow keys select in a menu is outlined") 
             CAPTURE(NameOf(kind));
             CAPTURE(std::string(menu));
             HeadlessScreen screen;
-            screen.ui.theme = kind;
+            screen.ui.settings.theme = kind;
             screen.Play("cluster 3\n");
             *menu != '\0' ? screen.Run(menu) : screen.Click(screen.Ring().node_centers.at(0), 1);
             screen.Frame();

@@ -98,7 +98,7 @@ std::map<Index, Rect> CellsOf(const PlacedLog& placed) {
 struct SteppedScreen : HeadlessScreen {
     raft::sim::Cluster earlier{};
 
-    SteppedScreen() { ui.stage_view = ViewById("logs"); }
+    SteppedScreen() { ui.settings.stage_view = ViewById("logs"); }
 
     void Act(const std::string& command) {
         earlier = history.cluster();

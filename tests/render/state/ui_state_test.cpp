@@ -20,11 +20,11 @@ TEST_CASE("UI state: handles select, ask and toggle") {
     CHECK(ui.why_event_id == 42);
     CHECK(ui.scroll_to_why_event);
     ApplyToUiState(ui, ToggleTheme{});
-    CHECK(ui.theme == ThemeKind::kDark);
+    CHECK(ui.settings.theme == ThemeKind::kDark);
     ApplyToUiState(ui, ToggleTheme{});
-    CHECK(ui.theme == ThemeKind::kProjector);
+    CHECK(ui.settings.theme == ThemeKind::kProjector);
     ApplyToUiState(ui, ToggleTheme{});
-    CHECK(ui.theme == ThemeKind::kLight);
+    CHECK(ui.settings.theme == ThemeKind::kLight);
 }
 
 TEST_CASE("UI state: selecting an event asks why") {

@@ -130,7 +130,7 @@ TEST_CASE("story link: a link to the user's own file has its text, its page and 
 
 TEST_CASE("story link: a link that is too long for a QR code gives an error") {
     views::UiState ui;
-    ui.link_base_url = "https://example.org/";
+    ui.settings.link_base_url = "https://example.org/";
     std::string script = "cluster 3\nsay \"Look.\"\n";
     const auto show_qr_code = [&] {
         core::Run run(ScriptOf(script));

@@ -92,7 +92,7 @@ TEST_CASE("autosaves: a run is written twice a second, and the next start resume
     CHECK(saved_after(1) != first);
 
     views::UiState ui;
-    ui.last_shown = LastShownOf(workspace);
+    ui.settings.last_shown = LastShownOf(workspace);
     auto opened = core::StartWorkspace({}, ui, folder.autosave_folder());
     REQUIRE(opened.ok());
     core::Run& run = opened.value().run();

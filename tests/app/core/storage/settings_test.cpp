@@ -25,18 +25,17 @@ using views::UiState;
 
 UiState Unusual() {
     UiState ui;
-    ui.theme = render::ThemeKind::kProjector;
-    ui.language = kChinese;
-    ui.user_ui_scale = 1.5F;
-    ui.stage_view = views::ViewById("internals");
-    ui.dock_view = views::ViewById("ring");
-    ui.server_arrangement = views::Arrangement::kCustom;
-    ui.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};
-    ui.uses_classroom_names = ui.reduced_motion = true;
-    ui.show_start_page_at_launch = ui.uses_single_key_shortcuts = false;
-    ui.side_panel_width = 400;
-    ui.logs_height = 300;
-    ui.last_shown = "0 3 my lecture.raft";
+    ui.settings.theme = render::ThemeKind::kProjector;
+    ui.settings.language = kChinese;
+    ui.settings.user_ui_scale = 1.5F;
+    ui.settings.stage_view = views::ViewById("internals");
+    ui.settings.dock_view = views::ViewById("ring");
+    ui.settings.custom_server_positions = {{0.25F, 0.5F}, {1, 0}};
+    ui.settings.uses_classroom_names = ui.settings.reduced_motion = true;
+    ui.settings.show_start_page_at_launch = ui.settings.uses_single_key_shortcuts = false;
+    ui.settings.side_panel_width = 400;
+    ui.settings.logs_height = 300;
+    ui.settings.last_shown = "0 3 my lecture.raft";
     raft::course::StudentProgress& progress = ui.progress;
     progress.completed_ids = {"figure-8"};
     progress.Record("lesson-01", ~0ULL, {7, 2, raft::LocalizedText("Who?"), 1, false});
@@ -58,8 +57,8 @@ TEST_CASE("settings: every value round-trips through text") {
     CHECK(core::ApplySettings(text, ui).empty());
 
     CHECK(core::SettingsText(ui) == text);
-    CHECK(ui.custom_server_positions == unusual.custom_server_positions);
-    CHECK(ui.last_shown == unusual.last_shown);
+    CHECK(ui.settings.custom_server_positions == unusual.settings.custom_server_positions);
+    CHECK(ui.settings.last_shown == unusual.settings.last_shown);
     CHECK(ui.progress.places == unusual.progress.places);
 }
 
@@ -72,8 +71,8 @@ TEST_CASE("settings: an invalid value is reported and ignored, and the others ar
         ui);
     CHECK(complaints.size() == 5);
     CHECK(complaints.front().find("theme") != std::string::npos);
-    CHECK(ui.language == kChinese);
-    ui.language = raft::Language::kEnglish;
+    CHECK(ui.settings.language == kChinese);
+    ui.settings.language = raft::Language::kEnglish;
     CHECK(core::SettingsText(ui) == core::SettingsText(UiState()));
 }
 
@@ -86,8 +85,8 @@ TEST_CASE("settings: a file from an earlier layout keeps preferences and gets th
                   "dock-height": 200, "timeline-height": 300})",
               ui)
               .empty());
-    CHECK(ui.theme == render::ThemeKind::kDark);
-    ui.theme = render::ThemeKind::kLight;
+    CHECK(ui.settings.theme == render::ThemeKind::kDark);
+    ui.settings.theme = render::ThemeKind::kLight;
     CHECK(core::SettingsText(ui) == core::SettingsText(UiState()));
 }
 
@@ -102,9 +101,9 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
         if (i % 3 == 0) text.resize(random() % text.size());
         UiState ui;
         (void)core::ApplySettings(text, ui);
-        CHECK(ui.user_ui_scale >= 0.5F);
-        CHECK(ui.user_ui_scale <= 3);
-        CHECK(ui.side_panel_width >= 0);
+        CHECK(ui.settings.user_ui_scale >= 0.5F);
+        CHECK(ui.settings.user_ui_scale <= 3);
+        CHECK(ui.settings.side_panel_width >= 0);
     }
 }
 
@@ -250,22 +249,22 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     };
     // The first window's clock runs ahead.
     for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
-    windows[0].link_base_url = "https://example.org/";
+    windows[0].settings.link_base_url = "https://example.org/";
     windows[0].progress.MergePlace(1, {windows[0].progress.Tick(), "a", 2});
     windows[0].progress.MergePlace(2, {windows[0].progress.Tick(), "b", 5});
     files[0].Flush(windows[0]);
     CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
     CHECK(files[1].FollowOtherWindows(windows[1]));
     select(windows[1], 1);
-    windows[1].reduced_motion = true;
+    windows[1].settings.reduced_motion = true;
     windows[1].progress.MergePlace(2, {windows[1].progress.Tick(), "b", 3});
     files[1].Flush(windows[1]);
 
     UiState restarted;
     REQUIRE(core::SettingsFile(path).Load(restarted));
     CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
-    CHECK(restarted.link_base_url == "https://example.org/");
-    CHECK(restarted.reduced_motion);
+    CHECK(restarted.settings.link_base_url == "https://example.org/");
+    CHECK(restarted.settings.reduced_motion);
     CHECK(restarted.progress.PageOf(1) == 2);
     CHECK(restarted.progress.PageOf(2) == 3);
 }

@@ -76,7 +76,7 @@ class Student {
     }
     void RestartProgram() {
         workspace_->Flush();
-        ui_.last_shown = LastShownOf(*workspace_);
+        ui_.settings.last_shown = LastShownOf(*workspace_);
         const std::string settings = core::SettingsText(std::exchange(ui_, {}));
         REQUIRE(core::ApplySettings(settings, ui_).empty());
         Start({});

@@ -35,7 +35,7 @@ std::string TriedAs(const std::string& script, const exports::FigureOptions& opt
     core::Workspace workspace(ScriptOf(script));
     workspace.run().document().FinishScript();
     views::UiState ui;
-    ui.language = language;
+    ui.settings.language = language;
     ui.lists_events = true;
     ui.picture.selected_target = {raft::course::TargetKind::kServer, 0, 0};
     const auto figure = exports::DrawFigure(workspace.run(), ui, options);
@@ -712,7 +712,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
     CHECK(Has(TriedAs(two, {.times = {At("election:1")}}), "several clusters"));
     core::Workspace workspace = PlayedToEnd(kRun);
     views::UiState ui;
-    ui.theme = render::ThemeKind::kDark;
+    ui.settings.theme = render::ThemeKind::kDark;
     const auto dark =
         exports::DrawFigure(workspace.run(), ui, exports::FigureOptions()).value().drawing;
     CHECK(dark->bounding_boxes().front() == dark->area());

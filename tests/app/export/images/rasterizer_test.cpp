@@ -208,7 +208,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     ui.Open(render::views::Screen::kStart);
     for (int i = 0; i < kFrames; ++i) {
         // Adds many glyphs to the atlas.
-        if (i == kFrames / 2) ui.language = kChinese;
+        if (i == kFrames / 2) ui.settings.language = kChinese;
         gui.NewFrame();
         shell::RunFrame(workspace, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
         ImGui::Render();

@@ -41,7 +41,7 @@ std::vector<Shot> Play(const core::LoadedScript& script, const VideoOptions& vid
     auto timeline = exports::VideoTimeline::Start(workspace, video);
     REQUIRE(timeline.ok());
     render::views::UiState ui;
-    ui.language = language;
+    ui.settings.language = language;
     ui.bare_layout.emplace();
     std::vector<Shot> shots;
     while (const std::size_t frames = timeline.value().Next(ui)) {

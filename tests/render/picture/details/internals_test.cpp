@@ -32,7 +32,7 @@ constexpr const char* kCustom =
 struct Screen : HeadlessScreen {
     explicit Screen(const std::string& script = "", std::optional<Slot> selected = {})
         : HeadlessScreen({1920, 1080}) {
-        ui.stage_view = ViewById("internals");
+        ui.settings.stage_view = ViewById("internals");
         ui.side_panels_open = false;
         if (selected)
             ui.picture.selected_target = {raft::course::TargetKind::kServer, *selected, 0};
@@ -140,8 +140,8 @@ TEST_CASE("inside: no text overlaps and the buttons are visible, at any size") {
         for (const ViewKind on_stage : {ViewById("internals"), ViewById("ring")}) {
             HeadlessScreen screen(size);
             screen.Play(std::string(kAsked) + "step stage 3\n");
-            screen.ui.stage_view = on_stage;
-            screen.ui.dock_view = ViewById("internals");
+            screen.ui.settings.stage_view = on_stage;
+            screen.ui.settings.dock_view = ViewById("internals");
             screen.Frame();
             screen.Frame();
             for (const std::string& pair : app::OverlappingWords(app::ReadFrameText())) {
@@ -159,7 +159,7 @@ TEST_CASE("inside: the titles of the cards are whole, at any width") {
         HeadlessScreen screen({static_cast<float>(width), 810});
         screen.fonts = app::shell::LoadFonts(1);
         screen.Play(kAsked);
-        screen.ui.stage_view = ViewById("internals");
+        screen.ui.settings.stage_view = ViewById("internals");
         screen.Frame();
         screen.Frame();
         CHECK(screen.ShowsTextOnStage("Apply queue"));

@@ -20,8 +20,8 @@ constexpr const char* kLed =
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("members");
-    screen.ui.dock_view = ViewById("logs");
+    screen.ui.settings.stage_view = ViewById("members");
+    screen.ui.settings.dock_view = ViewById("logs");
     screen.Frame();
     screen.Frame();
 }

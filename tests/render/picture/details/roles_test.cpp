@@ -28,8 +28,8 @@ constexpr const char* kDemote = "###way-11";
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("roles");
-    screen.ui.dock_view = ViewById("logs");
+    screen.ui.settings.stage_view = ViewById("roles");
+    screen.ui.settings.dock_view = ViewById("logs");
     screen.Frame();
     screen.Frame();
 }
@@ -151,8 +151,8 @@ TEST_CASE("roles: no text overlaps, at any size") {
                 screen.Play("cluster 7 learners 1\n");
                 screen.Play(options);
                 screen.Play("timeout S2\nrun until leader S2\ncrash S5\npause S4\n");
-                screen.ui.stage_view = on_stage;
-                screen.ui.dock_view = ViewById("roles");
+                screen.ui.settings.stage_view = on_stage;
+                screen.ui.settings.dock_view = ViewById("roles");
                 screen.Frame();
                 screen.Frame();
                 const ScreenLayout layout = screen.Layout();
@@ -190,7 +190,7 @@ TEST_CASE("roles: a click on a token selects its server, a right click opens its
 TEST_CASE("roles: a token moves to its new state, instantly with reduced motion") {
     for (const bool still : {false, true}) {
         HeadlessScreen screen;
-        screen.ui.reduced_motion = still;
+        screen.ui.settings.reduced_motion = still;
         Show(screen, "cluster 3\nset clock manual\n");
         screen.Play("timeout S2\n");
         screen.Frame();

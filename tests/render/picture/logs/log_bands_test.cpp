@@ -144,8 +144,8 @@ int CheckLayouts(HeadlessScreen& screen) {
 // A window with the logs of `kLong` on the stage.
 struct LongLogs : HeadlessScreen {
     LongLogs() {
-        ui.reduced_motion = true;
-        ui.stage_view = ViewById("logs");
+        ui.settings.reduced_motion = true;
+        ui.settings.stage_view = ViewById("logs");
         Play(kLong);
         for (int i = 0; i < 2; ++i) Frame();
     }
@@ -309,7 +309,7 @@ TEST_CASE_FIXTURE(LongLogs, "logs: the card that says why not follows the select
 
 TEST_CASE("logs: in a low window, a second tally changes neither the rows nor the columns") {
     HeadlessScreen screen({1216, 648});  // The default window on a screen of 1280x720.
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     const auto scene_after = [&](const std::string& commands) {
         screen.Play(commands);
         screen.Frame();
@@ -344,7 +344,7 @@ TEST_CASE_FIXTURE(LongLogs, "bands: Tab reaches the logs, and the arrow keys the
 TEST_CASE("bands: on a phone, selecting an entry leaves the logs on screen") {
     HeadlessScreen screen({390, 844});
     screen.Play(kLong);
-    screen.ui.dock_view = ViewById("logs");
+    screen.ui.settings.dock_view = ViewById("logs");
     screen.Frame();
     screen.Click(screen.Layout().tabbed_panel.min + Vec2{120, 70});
     CHECK(screen.ui.picture.selected_target.kind == TargetKind::kEntry);

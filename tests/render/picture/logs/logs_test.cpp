@@ -23,8 +23,8 @@ namespace {
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("logs");
-    screen.ui.dock_view = ViewById("ring");
+    screen.ui.settings.stage_view = ViewById("logs");
+    screen.ui.settings.dock_view = ViewById("ring");
     screen.Frame();
     screen.Frame();
 }
@@ -52,7 +52,7 @@ struct DrawnLogs {
     RecordingCanvas canvas{};
 
     explicit DrawnLogs(HeadlessScreen& screen, const Rect& area = kArea) {
-        screen.ui.stage_view = ViewById("logs");
+        screen.ui.settings.stage_view = ViewById("logs");
         screen.DrawOn(canvas, [&](const View& view) { DrawLogs(view, area); });
     }
     // Returns the bounds of the first red text that ends in `text`.
@@ -90,7 +90,7 @@ TEST_CASE("logs: a log that ends in a band says where") {
 
 TEST_CASE("logs: a committed entry is dashed again once no server knows of the commit") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play(
         "cluster 3\nset clock manual\ngiven S1 term 1 log [1:a=1 1:b=2 1:c=3] commit 2\n"
         "given S2 term 1 log [1:a=1 1:b=2]\n");
@@ -109,7 +109,7 @@ TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector 
         const std::string name = std::to_string(size.x) + (is_presented ? " presented" : "");
         CAPTURE(name);
         HeadlessScreen screen(size);
-        screen.ui.reduced_motion = true;
+        screen.ui.settings.reduced_motion = true;
         screen.ui.in_present_mode = is_presented;
         const FigureSettings settings{.given_log_length = 12};
         screen.app_state.figure_settings = &settings;
@@ -127,7 +127,7 @@ TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector 
 
 TEST_CASE("logs: the oldest entries of a long log are a low band in the colors of their terms") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     std::string log = " term 2 log [";
     for (int i = 1; i <= 60; ++i) log += (i <= 31 ? " 1:k=" : " 2:k=") + std::to_string(i);
     screen.Play("cluster 1\ngiven S1" + log + "]\n");
@@ -160,7 +160,7 @@ TEST_CASE("logs: a snapshot is one dark block, whether or not it ends in a band"
 
 TEST_CASE("logs: a partition shades the rows without a majority, and moves no entry") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play("cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
     const Rect entry = DrawnLogs(screen).BoxOf("x=1");
     const Rect second = DrawnLogs(screen).BoxOf("S2");
@@ -198,7 +198,7 @@ TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") 
 
 TEST_CASE("logs: an entry keeps its place and its look while the run goes on") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play("cluster 5\ntimeout S1\nput y 1\nrun 100ms\n");
     // The cell, the term and the command of the first entry.
     const auto look = [&] {
@@ -239,7 +239,7 @@ TEST_CASE("logs: a command that does not fit is left out, and shown on hover") {
 
 TEST_CASE("logs: in a lesson, a new entry moves no other") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play("cluster 3\ntimeout S1\nput a 1\nrun 100ms\n");
     screen.app_state.narration = {.state = Narration::State::kWaiting,
                                   .kind = RunKind::kCourseLesson};
@@ -292,7 +292,7 @@ TEST_CASE("logs: matchIndex and nextIndex appear on request") {
 
 TEST_CASE("logs: at no height does the next row cover a matchIndex marker") {
     HeadlessScreen screen;
-    screen.ui.reduced_motion = screen.ui.picture.logs_show_progress = true;
+    screen.ui.settings.reduced_motion = screen.ui.picture.logs_show_progress = true;
     screen.Play("timeout S1\nrun until leader S1\nput x 1\nrun 200ms\n");
     for (int height = 130; height < 400; height += 10) {
         CAPTURE(height);
@@ -350,7 +350,7 @@ TEST_CASE("logs: the consistency check also meets no entry, the start of a log, 
 TEST_CASE("logs: replaced entries are named after their log, for a while") {
     const std::string note = "← replaced y=2, z=2";
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     CHECK(Compared(screen, kDiverged + kSend + kRetry).value().has_deleted);
     const DrawnLogs logs(screen);
     const Rect corner = logs.canvas.First(ShapeKind::kPolygon, kTheme.alarm).bounds;
@@ -448,8 +448,8 @@ TEST_CASE("logs: the outline of a check goes around a snapshot, and not through 
 
 TEST_CASE("logs: on a phone, the tally of a write takes no room from the rows") {
     HeadlessScreen screen({390, 664});
-    screen.ui.reduced_motion = true;
-    screen.ui.dock_view = ViewById("logs");
+    screen.ui.settings.reduced_motion = true;
+    screen.ui.settings.dock_view = ViewById("logs");
     screen.Play("cluster 5\ntimeout S1\nrun 30ms\nput x 1\nrun 9ms\n");
     for (int i = 0; i < 2; ++i) screen.Frame();
     screen.Draw([](const View& view) { CHECK(view.style.tally_place == TallyPlace::kServers); });
@@ -495,7 +495,7 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
         return DrawnLogs(screen).canvas.Count(ShapeKind::kLine, kTheme.text);
     };
     HeadlessScreen screen;
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play("cluster 3\ngiven S1 term 3 vote S1 role leader log [1:x=1]\n");
     CHECK(DrawnLogs(screen).canvas.HasTextWith("old-term"));
     CHECK(majority_lines(screen) == 0);
@@ -516,7 +516,7 @@ TEST_CASE("logs: the entry of a consistency check becomes a cell") {
         "cluster 3\nset election-timeout 20s..30s\ngiven S2 term 1 log [1:old=1 1:z=1]\n"
         "given S1 term 3 vote S1 role leader log [1:old=1";
     for (int i = 0; i < 40; ++i) script += " 3:y=1";
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.Play(script + "] commit 1 next 42\ncrash S3\n" + kSend);
     const auto count = [&] {
         return std::ranges::count(DrawnLogs(screen).canvas.shapes(), "old=1", &Shape::text);

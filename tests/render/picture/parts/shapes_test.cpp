@@ -39,7 +39,7 @@ struct DrawnServer {
                          DetailLevel detail = DetailLevel::kFull) {
         HeadlessScreen screen;
         screen.Play(script);
-        screen.ui.reduced_motion = true;
+        screen.ui.settings.reduced_motion = true;
         const ServerPlacement position{.center = {100, 100},
                                        .radius = detail == DetailLevel::kSmall ? 9.0F : 40.0F,
                                        .detail_level = detail};

@@ -22,14 +22,12 @@ namespace {
 
 constexpr Rect kStage{{240, 92}, {820, 440}};
 
-RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage,
-                    std::vector<Vec2> places = {}) {
-    if (arrangement == Arrangement::kRing) places.clear();
+RingLayout Arranged(std::size_t servers, const Rect& area = kStage, std::vector<Vec2> places = {}) {
     return LayOutRing({area, servers, 1, std::move(places)});
 }
 
 RingLayout Circle(const Rect& area, std::size_t servers) {
-    return Arranged(Arrangement::kRing, servers, area);
+    return Arranged(servers, area);
 }
 
 // Servers that the user has dragged into one row, with room above it for curved links.
@@ -37,7 +35,7 @@ RingLayout Row(std::size_t servers) {
     std::vector<Vec2> places;
     for (std::size_t i = 0; i < servers; ++i)
         places.push_back({(static_cast<float>(i) + 0.5F) / static_cast<float>(servers), 0.75F});
-    return Arranged(Arrangement::kCustom, servers, kStage, std::move(places));
+    return Arranged(servers, kStage, std::move(places));
 }
 
 using Sides = std::vector<std::size_t>;
@@ -164,25 +162,24 @@ TEST_CASE("row: a cut across arcs cuts them") {
 }
 
 TEST_CASE("custom arrangement: servers stay where they were put, within the stage") {
-    const RingLayout ring = Arranged(Arrangement::kRing, 3);
+    const RingLayout ring = Arranged(3);
     RingLayout dragged = ring;
     const Vec2 to{400, 250};
     MoveServer(dragged, {}, 1, to);
-    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(dragged));
+    const RingLayout moved = Arranged(3, kStage, ManualPositions(dragged));
     CHECK(Distance(moved.node_centers[1], to) < 1);
     CHECK(Distance(moved.node_centers[0], ring.node_centers[0]) < 1);
 
-    const RingLayout wild =
-        Arranged(Arrangement::kCustom, 3, kStage, {{-3, 0.5F}, {9, 9}, {0.5F, -1}});
+    const RingLayout wild = Arranged(3, kStage, {{-3, 0.5F}, {9, 9}, {0.5F, -1}});
     for (const Vec2 node : wild.node_centers) CHECK(kStage.Contains(node));
     // A list with fewer positions than servers is accepted.
-    CHECK(Arranged(Arrangement::kCustom, 3, kStage, {{0.5F, 0.5F}}).node_centers.size() == 3);
+    CHECK(Arranged(3, kStage, {{0.5F, 0.5F}}).node_centers.size() == 3);
 }
 
 TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
-    RingLayout ring = Arranged(Arrangement::kRing, 3);
+    RingLayout ring = Arranged(3);
     MoveServer(ring, {}, 2, Lerp(ring.node_centers[0], ring.node_centers[1], 0.5F));
-    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(ring));
+    const RingLayout moved = Arranged(3, kStage, ManualPositions(ring));
     CHECK(LinkOf(moved, 0, 1).midpoint_offset != 0);
     CHECK(LinkOf(moved, 0, 2).midpoint_offset == 0);
 }

@@ -289,7 +289,7 @@ void CheckDiagram(HeadlessScreen& screen, const Medium& medium, const Rect& area
 std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
     HeadlessScreen screen(medium.window);
     screen.fonts = app::shell::LoadFonts(1);
-    screen.ui.theme = medium.theme;
+    screen.ui.settings.theme = medium.theme;
     std::array<Counts, 10> counts{};
     for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(Scaled(120), 10); ++seed) {
         std::mt19937_64 random(seed);
@@ -309,7 +309,7 @@ std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
             for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
                 INFO(std::string(medium.name),
                      std::string(language == kChinese ? ", Chinese\n" : "\n"), script);
-                screen.ui.language = language;
+                screen.ui.settings.language = language;
                 CheckDiagram(screen, medium, area);
                 counts.at(server_count).scenes += 1;
                 if (!CheckScene(screen, medium, area, earlier_cluster)) continue;
@@ -520,7 +520,7 @@ TEST_CASE("ring scene: a cut is drawn only once the servers are on their sides")
             };
             PaintCluster(view, paper, RingSceneOf(view, paper, whole.area, lay_out));
         });
-        return paper.Count(ShapeKind::kPolyline, MakeTheme(screen.ui.theme).alarm) > 0;
+        return paper.Count(ShapeKind::kPolyline, MakeTheme(screen.ui.settings.theme).alarm) > 0;
     };
     screen.Play("partition {S1 S3} {S2 S4 S5}\n");
     CHECK_FALSE(draws_cut_at(0.5F));
@@ -615,7 +615,7 @@ TEST_CASE("ring scene: the projector theme does not make the servers smaller") {
             HeadlessScreen screen(window);
             screen.Play("cluster " + std::to_string(servers) + "\ntimeout S1\nrun 130ms\n");
             const float usual_radius = screen.Ring().node_radius;
-            screen.ui.theme = ThemeKind::kProjector;
+            screen.ui.settings.theme = ThemeKind::kProjector;
             CHECK(screen.Ring().node_radius >= usual_radius);
         }
     }

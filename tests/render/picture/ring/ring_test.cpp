@@ -45,7 +45,7 @@ constexpr Rect kPaper{{0, 0}, {700, 520}};
 
 // Returns the shapes of the cluster picture, and its layout in `ring`.
 void Record(HeadlessScreen& screen, RecordingCanvas& paper, RingLayout& ring) {
-    screen.ui.reduced_motion = true;
+    screen.ui.settings.reduced_motion = true;
     screen.DrawOn(paper, [&](const View& view) { DrawRing(view, kPaper); });
     ring = LastRingLayout(screen.ui.script_view_state);
 }
@@ -134,8 +134,8 @@ void CheckReadable(HeadlessScreen& screen) {
     frame.occluders.clear();  // A label must not hide text either.
     for (const std::string& pair : app::OverlappingWords(frame)) FAIL_CHECK(pair);
 
-    const Translator translator(screen.ui.language);
-    const std::string term = screen.ui.language == kChinese ? "任期" : "term";
+    const Translator translator(screen.ui.settings.language);
+    const std::string term = screen.ui.settings.language == kChinese ? "任期" : "term";
     for (const raft::sim::Server& server : screen.history.cluster().servers()) {
         const Vec2 center = ring.node_centers[SlotOf(screen.history.cluster(), server.id())];
         CHECK(WordsWhere(frame, [&](Vec2 p) { return Distance(p, center) < ring.node_radius; }) ==
@@ -157,10 +157,10 @@ TEST_CASE("ring and logs: all text is readable in an election, a commit and a pa
             for (const ThemeKind theme : kThemeKinds) {
                 for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
                     INFO(servers, " servers, ", NameOf(theme), ", ", std::string(scene));
-                    screen.ui.theme = theme;
-                    screen.ui.language = language;
+                    screen.ui.settings.theme = theme;
+                    screen.ui.settings.language = language;
                     screen.Frame();
-                    screen.ui.dock_view =
+                    screen.ui.settings.dock_view =
                         screen.Layout().is_compact ? ViewById("logs") : ViewById("rules");
                     screen.Frame();
                     screen.Frame();
@@ -214,13 +214,13 @@ TEST_CASE("ring: dragging a server changes the layout, not the cluster, and can 
     const RingLayout ring = screen.Ring();
     const Vec2 to = ring.area.center();
     CHECK(ToScriptCommands(screen.Drag(ring.node_centers[2], to)).empty());
-    REQUIRE(screen.ui.server_arrangement == Arrangement::kCustom);
+    REQUIRE_FALSE(screen.ui.settings.custom_server_positions.empty());
     const RingLayout moved = screen.Ring();
     CHECK(Distance(moved.node_centers[2], to) < 2);
     CHECK(Distance(moved.node_centers[0], ring.node_centers[0]) < 2);
     const Rect stage = screen.Layout().main_view;
     ClickItem(screen, {stage.center(), stage.max}, {"###as-ring"});
-    CHECK(screen.ui.server_arrangement == Arrangement::kRing);
+    CHECK(screen.ui.settings.custom_server_positions.empty());
 }
 
 TEST_CASE("ring: a server dropped across a partition's line changes sides") {
@@ -233,7 +233,7 @@ TEST_CASE("ring: a server dropped across a partition's line changes sides") {
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"heal S1 S3", "heal S2 S3", "cut S3 S4", "cut S3 S5"});
-    CHECK(screen.ui.server_arrangement == Arrangement::kRing);
+    CHECK(screen.ui.settings.custom_server_positions.empty());
     screen.Frame();
 
     // On its own side it returns to its place.
@@ -266,7 +266,7 @@ TEST_CASE("ring: dragging a message off its lane drops it; dragging along it doe
     const raft::sim::MessageId second = screen.history.cluster().network().InFlight()[1]->id;
     CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"drop #" + std::to_string(second)});
-    CHECK(screen.ui.server_arrangement == Arrangement::kRing);
+    CHECK(screen.ui.settings.custom_server_positions.empty());
 }
 
 TEST_CASE("ring: a drag ends when the dragged message arrives") {
@@ -634,7 +634,7 @@ TEST_CASE(
     CHECK(std::ssize(screen.ui.view_state.Of<PictureBoxes>().messages) ==
           std::ranges::count_if(screen.history.cluster().network().InFlight(), is_on_other_link) +
               1);
-    const Color badge_text = MakeTheme(screen.ui.theme).panel_fill;
+    const Color badge_text = MakeTheme(screen.ui.settings.theme).panel_fill;
     CHECK(std::ranges::count_if(paper.shapes(), [&](const Shape& shape) {
               return shape.color == badge_text && !shape.text.empty() &&
                      shape.text.find_first_not_of("0123456789") == std::string::npos;
@@ -682,8 +682,8 @@ TEST_CASE("ring: every arrangement of any number of servers is drawn, with a par
                                "cluster 51\npartition {S1 S2 S3} {S40 S41}\n"}) {
         HeadlessScreen screen;
         screen.Play(script);
-        for (const Arrangement arrangement : {Arrangement::kRing, Arrangement::kCustom}) {
-            screen.ui.server_arrangement = arrangement;
+        for (const std::size_t placed_count : {0U, 2U}) {
+            screen.ui.settings.custom_server_positions.assign(placed_count, {0.5F, 0.5F});
             screen.Frame();
             CHECK(screen.Vertices() > 1000);
         }
@@ -700,7 +700,7 @@ TEST_CASE("bug banner: every main view shows it while a bug is injected") {
     screen.Play("break count-old-terms\n");
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         CAPTURE(i);
-        screen.ui.stage_view = static_cast<ViewKind>(i);
+        screen.ui.settings.stage_view = static_cast<ViewKind>(i);
         CHECK(stamped());
     }
 }
@@ -777,7 +777,7 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
         io.AddMouseButtonEvent(0, step == 2 || step == 3);
         frame();
     }
-    CHECK(screen.ui.server_arrangement == Arrangement::kRing);
+    CHECK(screen.ui.settings.custom_server_positions.empty());
 }
 
 TEST_CASE("ring: without the logs, the leader shows the acknowledgements of its last entry") {
@@ -785,7 +785,7 @@ TEST_CASE("ring: without the logs, the leader shows the acknowledgements of its 
     screen.Play("cluster 5\n" + std::string(kLed) +
                 "partition {S1 S2} {S3 S4 S5}\n"
                 "put x 1 to S1\nrun 60ms\n");
-    screen.ui.dock_view = ViewById("rules");
+    screen.ui.settings.dock_view = ViewById("rules");
     CHECK(TallyBeside(screen, 0) == "yy.|..");
     Show(screen, "");
     CHECK_FALSE(screen.ShowsTextOnStage("entry 1"));
@@ -927,7 +927,7 @@ TEST_CASE("ring: on a phone it is round") {
             CAPTURE(height);
             CAPTURE(count);
             HeadlessScreen screen;
-            screen.ui.reduced_motion = true;
+            screen.ui.settings.reduced_motion = true;
             screen.Play("cluster " + count +
                         "\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
             RecordingCanvas paper;

@@ -14,7 +14,7 @@ constexpr const char* kLed = "cluster 3\ntimeout S1\nrun until leader S1\nrun 10
 
 void Show(HeadlessScreen& screen, const std::string& script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("clients");
+    screen.ui.settings.stage_view = ViewById("clients");
     screen.Frame();
     screen.Frame();
 }

@@ -129,7 +129,7 @@ TEST_CASE("diagram: the bar of a leader ends at its crash, even if that is the l
         screen.Play(lines);
         RecordingCanvas paper;
         screen.DrawOn(paper, [](const View& view) { DrawDiagram(view, {{0, 0}, {440, 300}}); });
-        const Color color = MakeTheme(screen.ui.theme).Term(0).outline;
+        const Color color = MakeTheme(screen.ui.settings.theme).Term(0).outline;
         return paper.First(ShapeKind::kFill, color).bounds.max.x;
     };
     const float end = bar_end_after("cluster 3\nset latency 10ms\ntimeout S1\nrun 40ms\n");
@@ -170,7 +170,7 @@ TEST_CASE("diagram: a message that has not arrived stops short of its receiver")
         const auto receiver = std::ranges::find(paper.shapes(), "S2", &Shape::text);
         REQUIRE(receiver != paper.shapes().end());
         const Shape arrow =
-            paper.First(ShapeKind::kLine, MakeTheme(screen.ui.theme).Term(0).outline);
+            paper.First(ShapeKind::kLine, MakeTheme(screen.ui.settings.theme).Term(0).outline);
         CHECK(arrow.bounds.height() > 20);
         CHECK(arrow.bounds.max.y < receiver->bounds.min.y);
     }

@@ -35,8 +35,8 @@ std::string Terms(int count) {
 // Returns the middle of the strip.
 Vec2 Show(HeadlessScreen& screen, const std::string& script) {
     screen.Play(script);
-    screen.ui.stage_view = ViewById("terms");
-    screen.ui.dock_view = ViewById("logs");
+    screen.ui.settings.stage_view = ViewById("terms");
+    screen.ui.settings.dock_view = ViewById("logs");
     screen.Frame();
     const auto at = FindItem(screen, screen.Layout().main_view, {"###term-strip"});
     REQUIRE(at);
@@ -94,7 +94,8 @@ TEST_CASE("terms: normal operation ends when the leader stops leading") {
         screen.Play(std::string(kElected) + "hold election timers\n" + rest + "run 2s\n");
         RecordingCanvas paper;
         screen.DrawOn(paper, [](const View& view) { DrawTerms(view, {{0, 0}, {900, 300}}); });
-        return paper.First(ShapeKind::kFill, MakeTheme(screen.ui.theme).Term(0).fill).bounds.max.x;
+        return paper.First(ShapeKind::kFill, MakeTheme(screen.ui.settings.theme).Term(0).fill)
+            .bounds.max.x;
     };
     CHECK(end_of_operation("") > 850);
     for (const char* const rest : {"crash S1\n", "crash S1\nrestart S1\n", "pause S1\n",
