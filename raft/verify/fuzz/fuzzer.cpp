@@ -1020,8 +1020,8 @@ class FuzzRun {
                std::to_string(last_put_value_);
     }
 
-    // Writes until the log ends just short of a page of its storage, so that the faults strike
-    // while it crosses into the next page.
+    // Writes until the log ends just short of a segment of its storage, so that the faults strike
+    // while it crosses into the next segment.
     void FillLogSegment() {
         if (!EstablishLeader()) return;
         constexpr std::uint32_t kWritesPerSecond = 2000;

@@ -1,5 +1,5 @@
-// The answer to "What goes wrong if these rules of Raft are changed?". It serves the page of rules,
-// the exercise "What goes wrong?" and `fuzz --break`.
+// The answer to "What goes wrong if these rules of Raft are changed?". It serves the screen of
+// rules, the exercise "What goes wrong?" and `fuzz --break`.
 //
 // The first search (walk_search.h) is about Figure 2 and the sections of the changed rules. Unless
 // that is unsafe, a second one has all extensions together.

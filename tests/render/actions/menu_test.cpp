@@ -29,8 +29,8 @@ constexpr Target Server(std::uint64_t slot) {
     return {TargetKind::kServer, slot, 0};
 }
 
-void Open(HeadlessScreen& screen, const Target& target, Submenu page = Submenu::kMain) {
-    screen.ui.view_state.Of<ClusterMenuRequest>().submenu = page;
+void Open(HeadlessScreen& screen, const Target& target, Submenu submenu = Submenu::kMain) {
+    screen.ui.view_state.Of<ClusterMenuRequest>().submenu = submenu;
     screen.ui.picture.menu_target = target;
     screen.ui.picture.menu_position = {300, 60};
     screen.ui.picture.menu_popup_opened = false;
@@ -386,9 +386,9 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
         const raft::sim::Cluster& cluster = screen.history.cluster();
         std::vector<MenuRow> rows;
         screen.Draw([&](const View& view) {
-            const auto add = [&](const Target& target, Submenu page) {
+            const auto add = [&](const Target& target, Submenu submenu) {
                 for (const MenuRow& row :
-                     MenuOf(view, target, {page, {NodeAt(0), NodeAt(1)}}).rows) {
+                     MenuOf(view, target, {submenu, {NodeAt(0), NodeAt(1)}}).rows) {
                     rows.push_back(row);
                     rows.insert(rows.end(), row.values.begin(), row.values.end());
                 }
@@ -397,8 +397,8 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
             for (const auto* flight : cluster.network().InFlight())
                 add({TargetKind::kMessage, flight->id, 0}, Submenu::kAll);
             add({TargetKind::kLink, 0, 1}, Submenu::kAll);
-            for (int page = 0; page <= static_cast<int>(Submenu::kClientOptions); ++page)
-                add(kCluster, static_cast<Submenu>(page));
+            for (int submenu = 0; submenu <= static_cast<int>(Submenu::kClientOptions); ++submenu)
+                add(kCluster, static_cast<Submenu>(submenu));
         });
         for (const MenuRow& row : rows) {
             const auto* const command = row.intent.As<raft::sim::Command>();
