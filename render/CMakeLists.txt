@@ -11,6 +11,7 @@ raftarium_library(render_views
     state/layout.cpp
     state/picture_style.cpp
     state/picture_view.cpp
+    state/place.cpp
     state/ui_state.cpp
     state/view.cpp
     picture/parts/annotations.cpp

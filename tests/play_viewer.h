@@ -121,7 +121,7 @@ class PlayViewer {
     void Look() {
         namespace views = render::views;
         const views::AppState app_state = shell::AppStateOf(workspace_, ui_, ui_, platform_);
-        const render::Theme theme = views::ThemeFor(ui_, kSize);
+        const render::Theme theme = views::ThemeFor(ui_, workspace_.place(), kSize);
         std::vector<views::Intent> intents;
         const views::View view{{theme, imgui_.fonts()}, cluster(), app_state,
                                views::Translator(),     ui_,       intents};

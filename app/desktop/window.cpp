@@ -239,8 +239,12 @@ bool IsMinimized(GLFWwindow* window) {
 class WindowPlacer {
   public:
     // `has_given_size`: the command line has set a size, which is only for this launch.
-    WindowPlacer(GLFWwindow* main_window, views::UiState& ui, bool has_given_size)
-        : main_window_(main_window), ui_(ui), has_given_size_(has_given_size) {
+    WindowPlacer(GLFWwindow* main_window, const core::Workspace& workspace, views::UiState& ui,
+                 bool has_given_size)
+        : main_window_(main_window),
+          workspace_(workspace),
+          ui_(ui),
+          has_given_size_(has_given_size) {
         if (IsWayland() && ui.settings.is_window_maximized && !has_given_size)
             frames_until_maximized_ = kFramesBeforeResize;
     }
@@ -339,7 +343,7 @@ class WindowPlacer {
         } else {
             Fill(SlideMonitor());
             // A slide's toolbar has a link for this, and the class should see no message.
-            if (is_full || !HasSeveralMonitors() || ui_.in_present_mode) return;
+            if (is_full || !HasSeveralMonitors() || workspace_.place().in_present_mode) return;
             ui_.toast_text =
                 raft::FormatText(
                     _("To use the other screen, press {keys} and choose Swap screens."),
@@ -358,6 +362,7 @@ class WindowPlacer {
     }
 
     GLFWwindow* main_window_;
+    const core::Workspace& workspace_;
     views::UiState& ui_;
     bool has_given_size_;
     int frames_until_maximized_ = 0;
@@ -421,7 +426,7 @@ class ProjectorWindow {
     // If either window has been closed or the projector is gone, the presenter view ends, and the
     // main window shows the slide.
     void OpenOrClose(WindowPlacer& placer) {
-        if (!views::ShowsPresenterView(ui_)) return Close();
+        if (!loop_.shows_presenter_view()) return Close();
         if (!is_open() && !Open()) return End(_("Cannot open a second window."));
         GLFWmonitor* const monitor = glfwGetWindowMonitor(window_);
         const bool is_unplugged = fills_monitor_ && (monitor == nullptr || !HasSeveralMonitors());
@@ -506,7 +511,7 @@ void WaitForEvents(std::optional<Micros> timeout) {
 
 // Returns "talk.raft – Raftarium".
 std::string WindowTitleOf(const core::Workspace& workspace, const views::UiState& ui) {
-    if (ui.screen == views::Screen::kStart) return "Raftarium";
+    if (workspace.place().screen == views::Screen::kStart) return "Raftarium";
     std::string name = views::WithoutFolder(workspace.watched_path());
     if (name.empty()) name = workspace.open_script().run->script().title.In(ui.settings.language);
     if (name.empty()) name = _("Sandbox").In(ui.settings.language);
@@ -537,7 +542,8 @@ class ScriptReloader {
     // A reload would take the place of whatever is being loaded, and change what a dialog or a tool
     // is about.
     [[nodiscard]] bool CanReloadNow() const {
-        return workspace_.pending_jobs() == nullptr && ui_.screen == views::Screen::kRun &&
+        return workspace_.pending_jobs() == nullptr &&
+               workspace_.place().screen == views::Screen::kRun &&
                (ui_.dialogs.empty() || ui_.top_dialog() == views::Dialog::kAllSlides);
     }
 
@@ -665,8 +671,8 @@ static int RunWindow(const cli::WindowOptions& options) {
 
     // Show the start page unless a file was given.
     if (ui.settings.show_start_page_at_launch && options.start.file.empty())
-        ui.Open(views::Screen::kStart);
-    if (options.start.link) core::ApplyLinkAppearance(*options.start.link, ui);
+        workspace.value().OpenScreen(views::Screen::kStart);
+    if (options.start.link) core::ApplyLinkAppearance(*options.start.link, workspace.value(), ui);
     if (options.theme) ui.settings.theme = *options.theme;
     ui.settings.language = options.language.value_or(ui.settings.language);
     const auto window = OpenWindow(options, ui);
@@ -685,7 +691,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     exports::WindowRecorder recorder;
     shell::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
                          PlatformOf(glfw_window, recorder));
-    WindowPlacer placer(glfw_window, ui, options.size.has_value());
+    WindowPlacer placer(glfw_window, workspace.value(), ui, options.size.has_value());
     RunLoop(glfw_window, loop, workspace.value(), ui, settings, recorder, signals, placer,
             options.renderer);
     ImGui_ImplGlfw_Shutdown();

@@ -60,11 +60,6 @@ struct Dispatcher {
             ui.settings.dock_view = tab;
             core::NoteStartOver(ui);
         }
-        // The run itself is wanted, and not a tool that was open above it.
-        if ((std::holds_alternative<views::ResumeRun>(intent) ||
-             std::holds_alternative<views::OpenSandbox>(intent)) &&
-            FollowOpenRuns(workspace, ui))
-            ui.Open(views::Screen::kRun);
     }
     void operator()(const views::AnalysisIntent& intent) const {
         workspace.analyses().Apply(intent);
@@ -72,7 +67,7 @@ struct Dispatcher {
     void operator()(const views::UiIntent& intent) const {
         const auto* const select = std::get_if<views::Select>(&intent);
         if (select != nullptr && workspace.AnswerByClick(select->target)) return;
-        views::ApplyToUiState(ui, intent);
+        views::ApplyToUiState(ui, workspace.run_places(), intent);
     }
     void operator()(const views::AppIntent& intent) const {
         workspace.run().lesson().FinishStep();
@@ -95,13 +90,14 @@ struct Dispatcher {
     // all that `intent` does.
     [[nodiscard]] bool PassesTitleSlide(const views::WorkspaceIntent& intent) const {
         using Kind = views::PageRequest::Kind;
+        bool& shows_title_slide = workspace.place().shows_title_slide;
         if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
-            ui.shows_title_slide = jump->number == 0;
+            shows_title_slide = jump->number == 0;
         const auto* const request = std::get_if<views::PageRequest>(&intent);
         if (request == nullptr) return false;
         if (request->kind == Kind::kBack && !workspace.saved_run().narration().can_go_back)
-            ui.shows_title_slide = true;
-        return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
+            shows_title_slide = true;
+        return request->kind == Kind::kNext && std::exchange(shows_title_slide, false);
     }
 
     void Handle(views::Confirm /*intent*/) const {
@@ -128,10 +124,10 @@ struct Dispatcher {
         if (platform.record) platform.record(workspace.saved_run(), ui, request);
     }
     void Handle(views::CopyLink /*intent*/) const {
-        ShareLink(workspace.saved_run(), LinkMedium::kClipboard, ui);
+        ShareLink(workspace, LinkMedium::kClipboard, ui);
     }
     void Handle(views::ShowQrCode /*intent*/) const {
-        ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
+        ShareLink(workspace, LinkMedium::kQrCode, ui);
     }
     void Handle(const views::OpenState& open) const {
         auto script = ScriptOf(core::Link{.embedded_script = open.script_text});
@@ -149,6 +145,7 @@ struct Dispatcher {
 
 void Dispatch(const views::AnyIntent& intent, Workspace& workspace, views::UiState& ui,
               const Platform& platform) {
+    core::FollowLook(workspace, ui.settings);
     std::visit(Dispatcher{workspace, ui, platform}, intent);
 }
 

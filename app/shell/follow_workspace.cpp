@@ -22,7 +22,7 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
     const Document& document = workspace.saved_run().document();
     // The start page has its own message for this.
     if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
-        !IsCourseScreen(ui.screen)) {
+        !IsCourseScreen(workspace.place().screen)) {
         const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
         ui.toast_text =
             raft::FormatText(
@@ -70,7 +70,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
 }
 
 // Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
-void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+void IntroduceScript(Workspace& workspace, views::UiState& ui, bool opened_by_user) {
     const core::LoadedScript& script = workspace.saved_run().script();
     const bool is_lesson = RecordsAnswers(script.kind);
     if (opened_by_user && !is_lesson && script.kind != core::RunKind::kLecture &&
@@ -78,14 +78,9 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
     const bool is_presented = OpensInPresentMode(script);
-    ui.shows_title_slide = is_presented && !ui.is_screenshot;
+    workspace.place().shows_title_slide = is_presented && !ui.is_screenshot;
     if (ui.bare_layout) return;
-    if (is_presented && ui.screen == views::Screen::kRun) ui.in_present_mode = true;
-    // Below a tool, as after a reload of the web app, the presentation waits for the return.
-    for (views::Origin& origin : ui.origins) {
-        if (is_presented && origin.run_id == ui.run_id && origin.screen == views::Screen::kRun)
-            origin.in_present_mode = true;
-    }
+    if (is_presented) workspace.PresentScript();
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
     const std::string& view_id = script.dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
@@ -98,52 +93,62 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
 // A presentation resumes with the slide as written, whatever was tried among the panels.
 void FollowSideRun(Workspace& workspace, views::UiState& ui) {
     const raft::course::Narration narration = workspace.saved_run().narration();
-    ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
+    views::Place& place = workspace.place();
+    place.shows_all_panels = place.shows_all_panels && narration.in_side_run;
     if (!narration.has_left_page() || narration.slide.title.empty() || ui.bare_layout) return;
-    if (!std::exchange(ui.shows_all_panels, !ui.in_present_mode) || !ui.in_present_mode) return;
+    const bool had_all_panels = std::exchange(place.shows_all_panels, !place.in_present_mode);
+    if (!had_all_panels || !place.in_present_mode) return;
     workspace.Apply(views::Return{});
-    FollowOpenRuns(workspace, ui);
-    ui.in_present_mode = true;
+    FollowLook(workspace, ui.settings);
+    workspace.place().in_present_mode = true;
 }
 
 }  // namespace
 
 void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
-    const bool has_returned = FollowOpenRuns(workspace, ui);
+    FollowLook(workspace, ui.settings);
     if (const std::size_t previous_id = ui.preferences_script_id;
         previous_id != workspace.script_id()) {
         ResetForScript(workspace, ui);
-        // An author who saves the file stays in the same mode and tab.
-        if (!has_returned && !workspace.open_script().is_reloaded)
-            IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
+        const bool is_first = previous_id == 0;
+        if (!workspace.MarkIntroduced() || is_first)
+            IntroduceScript(workspace, ui, /*opened_by_user=*/!is_first);
     }
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
+    EndUnfitModes(workspace);
 }
 
-void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {
+void ExpireNotice(Workspace& workspace, views::UiState& ui, raft::sim::Micros elapsed) {
     constexpr raft::sim::Micros kShownTime = 8 * raft::sim::kSecond;
+    Document& document = workspace.run().document();
+    const views::Place& place = workspace.place();
     const raft::explain::Notice& notice = document.notice();
     auto& shown = ui.view_state.Of<ShownNotice>();
     if (!notice.may_contain_path || notice.is_outdated) {
         shown = {};
     } else if (shown.text != notice.text) {
-        shown = {notice.text, ui.screen};
+        shown = {notice.text, place.screen};
     } else {
-        if (ui.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
+        if (place.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
             notice.tone != raft::explain::Tone::kBad)
             shown.age += elapsed;
-        if (shown.screen != ui.screen || shown.age > kShownTime) document.MarkNoticeOutdated();
+        if (shown.screen != place.screen || shown.age > kShownTime) document.MarkNoticeOutdated();
     }
 }
 
-void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
-    if (!ui.shows_title_slide) return;
+void EndUnfitModes(Workspace& workspace) {
+    views::Place& place = workspace.place();
+    if (!place.in_present_mode && !place.shows_title_slide) return;
     const raft::course::Narration narration = workspace.run().narration();
-    ui.shows_title_slide = ui.in_present_mode &&
-                           workspace.saved_run().script().kind == core::RunKind::kLecture &&
-                           !workspace.saved_run().script().title.empty() && narration.page == 1 &&
-                           !narration.can_go_back && !narration.in_side_run;
+    if (IsCourseScreen(place.screen) ||
+        RunLayoutOf(place, narration, /*is_bare=*/false) == views::RunLayout::kLesson)
+        place.in_present_mode = false;
+    const core::LoadedScript& script = workspace.saved_run().script();
+    const bool has_title_slide = script.kind == core::RunKind::kLecture && !script.title.empty();
+    const bool is_at_start =
+        narration.page == 1 && !narration.can_go_back && !narration.in_side_run;
+    if (!place.in_present_mode || !has_title_slide || !is_at_start) place.shows_title_slide = false;
 }
 
 }  // namespace app::shell

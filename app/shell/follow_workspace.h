@@ -10,9 +10,10 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui);
 
 // Ends the toast about a file when the user leaves its screen. In Present mode, where it covers the
 // slide, it also ends once it has been read, unless it reports a failure.
-void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed);
+void ExpireNotice(Workspace& workspace, views::UiState& ui, raft::sim::Micros elapsed);
 
-// Hides the title slide unless a lecture is presented and waits at its first page.
-void CheckTitleSlide(Workspace& workspace, views::UiState& ui);
+// Ends Present mode on the course's screens and in a lesson. Hides the title slide unless a lecture
+// is presented and waits at its first page.
+void EndUnfitModes(Workspace& workspace);
 
 }  // namespace app::shell

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "app/core/workspace/address.h"
 #include "app/shell/dispatch.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/follow_workspace.h"
@@ -22,25 +23,27 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     const auto& lines = workspace.saved_run().script().script.lines;
     const bool opens_table = ui.preferences_script_id < workspace.script_id() && !lines.empty() &&
                              lines.back().command.Is<raft::sim::AskReconstruct>();
-    const bool is_covered = ui.screen != views::Screen::kRun || ui.is_screen_blank;
+    const bool is_covered = workspace.place().screen != views::Screen::kRun || ui.is_screen_blank;
     Run& visible = workspace.run();
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
     visible.document().SetAnimatesSteps(platform.animates_steps && !ui.settings.reduced_motion);
     if (is_covered) visible.lesson().FinishStep();
+    core::FollowLook(workspace, ui.settings);  // The run may open a scene.
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     FollowWorkspace(workspace, ui);
-    ExpireNotice(workspace.run().document(), ui, elapsed);
-    CheckTitleSlide(workspace, ui);
+    ExpireNotice(workspace, ui, elapsed);
     if (opens_table &&
         workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
-        views::ApplyToUiState(ui, views::ReconstructCluster{});
-    workspace.analyses().Advance(ui);
+        views::ApplyToUiState(ui, workspace.run_places(), views::ReconstructCluster{});
+    workspace.analyses().Advance(ui, workspace.AllPlaces());
     AdvanceExport(workspace, ui);
-    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    const render::Theme theme =
+        views::ThemeFor(ui, workspace.place(), render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(workspace, ui, ui, platform);
-    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
+    const std::optional<views::AppState> demo =
+        AdvanceDemo(workspace.place().screen, ui, platform, elapsed);
     if (demo) app_state.start_page_demo = &*demo;
     auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     if (ui.recording_state == views::Recording::kOn && platform.capture_frame) {
@@ -60,16 +63,19 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (!intents.empty()) ForgetRecentItems(ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::AnyIntent& intent : intents) Dispatch(intent, workspace, ui, platform);
-    CheckTitleSlide(workspace, ui);
+    EndUnfitModes(workspace);
 }
 
-void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
-                     const render::UiFonts& fonts, const Platform& platform) {
-    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+void DrawForAudience(Workspace& workspace, views::Screen screen, views::UiState& ui,
+                     views::UiState& lecturer_ui, const render::UiFonts& fonts,
+                     const Platform& platform) {
+    const render::Theme theme =
+        views::ThemeFor(ui, workspace.place(), render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(workspace, ui, lecturer_ui, platform);
     if (app_state.notice.is_user_response) app_state.notice = {};
     app_state.file_mistake = {};
+    app_state.places.back().screen = screen;
     static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
                                         app_state, ui));
 }

@@ -18,10 +18,11 @@ namespace app::shell {
 void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros elapsed);
 
-// Like `RunFrame`, but builds the screen without its controls, and changes nothing in the
+// Like `RunFrame`, but builds `screen` without its controls, and changes nothing in the
 // workspace. It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.
-void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
-                     const render::UiFonts& fonts, const Platform& platform);
+void DrawForAudience(Workspace& workspace, views::Screen screen, views::UiState& ui,
+                     views::UiState& lecturer_ui, const render::UiFonts& fonts,
+                     const Platform& platform);
 
 // Returns the caption that the next frame would show. Needs no ImGui context.
 [[nodiscard]] std::string CaptionOf(Run& run, views::UiState& ui,

@@ -174,8 +174,9 @@ void MainLoop::QueueDroppedFile(std::string path) {
 
 bool MainLoop::is_animating() const {
     // Time is paused while another screen covers the run.
-    const bool is_playing =
-        workspace_.run().playing() && ui_.screen == views::Screen::kRun && !ui_.is_screen_blank;
+    const bool is_playing = workspace_.run().playing() &&
+                            workspace_.place().screen == views::Screen::kRun &&
+                            !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || workspace_.run().document().is_stepping() ||
            ui_.needs_another_frame || zoom_.is_animating() || ui_.export_progress;
 }
@@ -192,14 +193,14 @@ std::optional<double> MainLoop::seconds_until_frame() const {
         return workspace_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
     }
     constexpr double kClockSeconds = 0.5;
-    if (views::ShowsPresenterView(ui_)) return kClockSeconds;
+    if (shows_presenter_view()) return kClockSeconds;
     if (ui_.tooltip_seconds_left > 0) return static_cast<double>(ui_.tooltip_seconds_left);
     return std::nullopt;
 }
 
 void MainLoop::NoteLastShown() {
     // The run behind the start page may be one that the user has never seen.
-    if (ui_.screen == views::Screen::kRun && workspace_.pending_jobs() == nullptr &&
+    if (workspace_.place().screen == views::Screen::kRun && workspace_.pending_jobs() == nullptr &&
         !workspace_.load_failure())
         ui_.settings.last_shown = LastShownOf(workspace_);
 }
@@ -230,7 +231,8 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (workspace_.quit_requested()) return;
     if (!dropped_paths_.empty()) {
-        ui_.Open(views::Screen::kRun);
+        ui_.dialogs.clear();
+        workspace_.OpenScreen(views::Screen::kRun);
         workspace_.OpenDropped(std::exchange(dropped_paths_, {}), ui_.progress);
     }
     if (const Surface surface = begin_frame_(); surface.size.x > 0 && surface.size.y > 0) {
@@ -244,14 +246,14 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     if (seconds > 0) ImGui::GetIO().DeltaTime = seconds;
     SetFontDensity(zoom_);
     // The overview of all slides needs the whole window.
-    const bool shows_presenter_view =
-        views::ShowsPresenterView(ui_) && !ui_.IsOpen(views::Dialog::kAllSlides);
+    const bool draws_presenter_view =
+        shows_presenter_view() && !ui_.IsOpen(views::Dialog::kAllSlides);
     const views::PresenterLayout layout = views::LayOutPresenterView(surface_.size);
-    window_ = shows_presenter_view ? layout.window : render::Rect{{}, surface_.size};
+    window_ = draws_presenter_view ? layout.window : render::Rect{{}, surface_.size};
     next_event_id_ = MovePointerEvents(next_event_id_, window_.min);
     gui_.NewFrame();
     ui_.today = core::Today();
-    if (shows_presenter_view) {
+    if (draws_presenter_view) {
         if (!lecture_stopwatch_) lecture_stopwatch_.emplace();
         if (RunPresenterFrame(workspace_, ui_, gui_.fonts(), platform_, elapsed, layout,
                               lecture_stopwatch_->SinceLap()))

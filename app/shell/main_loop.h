@@ -119,8 +119,11 @@ class MainLoop {
     // Runs one frame and draws it into the current framebuffer.
     void Draw();
     // Draws the class's picture into the current framebuffer, that of the projector's window. Call
-    // it after `Draw` while `views::ShowsPresenterView` holds. `size` is in pixels, and positive.
+    // it after `Draw` while `shows_presenter_view` holds. `size` is in pixels, and positive.
     void DrawProjector(Projector& projector, render::Vec2 size);
+    [[nodiscard]] bool shows_presenter_view() const {
+        return ShowsPresenterView(ui_, workspace_.AllPlaces());
+    }
     // Autosaves changes if the save interval has passed.
     void Save();
     // Saves all changes now and waits for the writes.

@@ -37,9 +37,12 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
     return copy;
 }
 
-// While the lecturer uses any other screen, the class sees the run behind it.
-bool IsScreenProjected(views::UiState& ui) {
-    return ui.screen == views::Screen::kRun || views::ShowsLargeAnswer(ui);
+// Returns the screen that the class sees. While the lecturer uses a tool, that is the run behind
+// it, unless the tool shows an answer for the class.
+views::Screen ProjectedScreen(const Workspace& workspace, views::UiState& ui) {
+    const bool shows_answer =
+        workspace.place().screen == views::Screen::kRules && views::ShowsLargeAnswer(ui);
+    return shows_answer ? views::Screen::kRules : views::Screen::kRun;
 }
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If
@@ -84,7 +87,6 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.script_view_state =
         is_same_document ? std::move(own.script_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
-    if (!IsScreenProjected(lecturer_ui)) ui_.screen = views::Screen::kRun;
     views::CopyRulesScreenState(lecturer_ui, ui_);
     std::erase_if(ui_.dialogs, [](views::Dialog open) { return open != views::Dialog::kQrCode; });
     ui_.picture.menu_target = ui_.picture.hovered_target = {};
@@ -92,7 +94,8 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.picture.cut_drag.reset();
     ui_.keyboard_focus = {};
     ui_.toast_text.clear();
-    DrawForAudience(workspace, ui_, lecturer_ui, gui_.fonts(), platform);
+    DrawForAudience(workspace, ProjectedScreen(workspace, lecturer_ui), ui_, lecturer_ui,
+                    gui_.fonts(), platform);
     lecturer_ui.needs_another_frame = lecturer_ui.needs_another_frame || ui_.needs_another_frame;
 }
 
@@ -110,9 +113,9 @@ bool RunPresenterFrame(Workspace& workspace, views::UiState& ui, const render::U
     display_size = window_size;
 
     const raft::course::Narration narration = workspace.saved_run().narration();
-    content.is_projected = IsScreenProjected(ui);
+    content.is_projected = ProjectedScreen(workspace, ui) == workspace.place().screen;
     content.slide_count = narration.page_count;
-    if (narration.page_count > 0 && !ui.shows_title_slide) {
+    if (narration.page_count > 0 && !workspace.place().shows_title_slide) {
         content.slide_number = views::SlideContentOf(narration, {}).number;
         content.notes = PresenterNotes(workspace.saved_run(), content.slide_number > narration.page,
                                        ui.settings.language);

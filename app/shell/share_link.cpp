@@ -70,9 +70,11 @@ static void DeliverLink(core::Link link, LinkMedium medium, views::UiState& ui,
     ui.toast_text = copied_message.In(ui.settings.language);
 }
 
-void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
+void ShareLink(const Workspace& workspace, LinkMedium medium, views::UiState& ui) {
+    Run& run = workspace.saved_run();
+    const bool is_experiment = workspace.place().screen == views::Screen::kExperiments;
     auto link_result =
-        ui.screen == views::Screen::kExperiments
+        is_experiment
             ? Result<core::Link>(core::Link{.experiment_arguments = ui.experiment_arguments})
             : LinkToCurrentState(run);
     if (!link_result.ok()) {
@@ -80,10 +82,9 @@ void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
         return;
     }
     core::Link& link = link_result.value();
-    if (!HasLessonLayout(run.script().kind) && ui.screen != views::Screen::kExperiments)
+    if (!HasLessonLayout(run.script().kind) && !is_experiment)
         link.main_view = ui.settings.stage_view;
-    if (ui.screen == views::Screen::kExperiments)
-        return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
+    if (is_experiment) return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
     // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.
     if (RecordsAnswers(run.script().kind) && !link.embedded_script.empty()) {
         return DeliverLink({.embedded_script = link.embedded_script, .page = link.page}, medium, ui,

@@ -13,6 +13,6 @@ namespace app::shell {
 enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
 // Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
 // A confirmation or an error goes to `UiState::toast_text`.
-void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
+void ShareLink(const Workspace& workspace, LinkMedium medium, views::UiState& ui);
 
 }  // namespace app::shell

@@ -216,6 +216,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     AddStep(workspace.run(), ui, state);
     AddEarlierCluster(workspace.run(), state);
     AddFigureCommands(workspace.run(), ui, state);
+    state.places = workspace.AllPlaces();
     state.save_error = workspace.save_error();
     state.file_mistake = workspace.open_script().file_mistake;
     state.undo_text = workspace.undo_text();
@@ -259,10 +260,10 @@ std::shared_ptr<core::DemoCluster>& DemoOf(views::UiState& ui) {
     return ui.view_state.Of<std::shared_ptr<core::DemoCluster>>();
 }
 
-std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
-                                           raft::sim::Micros elapsed) {
+std::optional<views::AppState> AdvanceDemo(views::Screen screen, views::UiState& ui,
+                                           const Platform& platform, raft::sim::Micros elapsed) {
     std::shared_ptr<core::DemoCluster>& demo = DemoOf(ui);
-    if (ui.screen != views::Screen::kStart) {
+    if (screen != views::Screen::kStart) {
         demo.reset();
         return std::nullopt;
     }

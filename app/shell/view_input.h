@@ -28,7 +28,7 @@ void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state)
 void ForgetRecentItems(views::UiState& ui);
 
 // Creates, plays or discards the start page's live cluster. Returns its state, if there is one.
-[[nodiscard]] std::optional<views::AppState> AdvanceDemo(views::UiState& ui,
+[[nodiscard]] std::optional<views::AppState> AdvanceDemo(views::Screen screen, views::UiState& ui,
                                                          const Platform& platform,
                                                          raft::sim::Micros elapsed);
 // Returns that cluster, which is null while the start page is not visible.

@@ -77,11 +77,12 @@ struct WebApp {
     explicit WebApp(const LaunchRequest& request)
         : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, ui)) {
         ui.settings.link_base_url = request.base_url;
-        if (ui.settings.show_start_page_at_launch && request.link.empty()) ui.Open(Screen::kStart);
+        if (ui.settings.show_start_page_at_launch && request.link.empty())
+            workspace.OpenScreen(Screen::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
         if (const auto link = app::core::ParseLink(request.link);
             link.ok() && link.value().opened_screen.value_or(Screen::kRun) != Screen::kRun)
-            ui.Open(Screen::kStart);
+            workspace.OpenScreen(Screen::kStart);
     }
     void Begin();
     [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
@@ -121,6 +122,10 @@ struct WebApp {
 };
 
 WebApp* web_app = nullptr;
+
+Screen CurrentScreen() {
+    return web_app->workspace.place().screen;
+}
 
 app::shell::Surface BeginFrame() {
     ImGuiIO& io = ImGui::GetIO();
@@ -223,7 +228,7 @@ void DrawInSoftware(int width, int height) {
 void FollowPresenterView() {
     using raft::_;  // NOLINT(bugprone-reserved-identifier)
     render::views::UiState& ui = web_app->ui;
-    const bool is_wanted = ShowsPresenterView(ui);
+    const bool is_wanted = web_app->loop->shows_presenter_view();
     if (is_wanted == web_app->projector.has_value()) return;
     web_app->loop->Wake();
     web_app->projector.reset();
@@ -324,16 +329,16 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
         OpenLink(address, false);
     }
     workspace.FinishWork();
-    if (address.empty() && !resumes) ui.Open(Screen::kStart);
+    if (address.empty() && !resumes) workspace.OpenScreen(Screen::kStart);
     view_start = app::core::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
                   state.value("start-us", raft::sim::Micros{0}),
                   state.value("start-moves", std::uint64_t{0})};
-    if (link.ok()) app::core::ApplyLinkAppearance(view_link, ui);
+    if (link.ok()) app::core::ApplyLinkAppearance(view_link, workspace, ui);
     // A link has its own language and theme, which the reader may have changed since.
     (void)app::core::ApplySettings(state.value("settings", ""), ui);
-    if (state.value("start-open", false)) ui.Open(Screen::kStart);
+    if (state.value("start-open", false)) workspace.OpenScreen(Screen::kStart);
 }
 
 std::string WebApp::SuspendView() {
@@ -341,7 +346,7 @@ std::string WebApp::SuspendView() {
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
                     {"start-moves", view_start.move_count},
-                    {"start-open", IsCourseScreen(ui.screen)},
+                    {"start-open", IsCourseScreen(workspace.place().screen)},
                     {"settings", app::core::SettingsText(ui)}};
     if (const auto link = LinkToCurrentState(workspace.saved_run()); link.ok())
         state["link"] = FormatLink(link.value());
@@ -486,12 +491,12 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
 EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int modifier_mask) {
     const ImGuiKey imgui_key = KeyOf(key, code);
     // Away from a presentation, F5 reloads the page as usual.
-    if (imgui_key == ImGuiKey_F5 && !web_app->ui.in_present_mode &&
-        (web_app->ui.screen != Screen::kRun ||
+    if (imgui_key == ImGuiKey_F5 && !web_app->workspace.place().in_present_mode &&
+        (CurrentScreen() != Screen::kRun ||
          web_app->workspace.saved_run().script().kind != raft::course::RunKind::kLecture))
         return false;
     // The state editor takes a pasted table and Ctrl+Enter even outside its fields.
-    if ((web_app->ui.screen == Screen::kStateEditor || web_app->ui.screen == Screen::kDiskEditor) &&
+    if ((CurrentScreen() == Screen::kStateEditor || CurrentScreen() == Screen::kDiskEditor) &&
         (imgui_key == ImGuiKey_V || imgui_key == ImGuiKey_Enter))
         return true;
     for (const render::views::ActionSpec& action : render::views::Actions()) {
@@ -534,36 +539,35 @@ static constexpr Screen kReopenedTools[] = {Screen::kScenarios, Screen::kModelCh
                                             Screen::kExperiments, Screen::kStateEditor};
 // Returns a number for the one of them that is on screen, or 0.
 EMSCRIPTEN_KEEPALIVE int shown_tool() {
-    const Screen screen = web_app->ui.screen;
+    const Screen screen = CurrentScreen();
     return std::ranges::count(kReopenedTools, screen) > 0 ? static_cast<int>(screen) : 0;
 }
 // Opens the tool for which `shown_tool` has returned `number`, if any.
 EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
     for (const Screen screen : kReopenedTools) {
-        if (static_cast<int>(screen) == number) web_app->ui.Open(screen);
+        if (static_cast<int>(screen) == number) web_app->workspace.OpenScreen(screen);
     }
 }
 
 // Whether Back has something to close that has no entry in the browser's history: a menu, a dialog,
 // a tool without an address, a side run or a scene.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
-    const render::views::UiState& ui = web_app->ui;
     const app::core::LessonPlayer& lesson = web_app->workspace.run().lesson();
-    const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().screen == Screen::kRules;
-    return ui.screen > Screen::kRules || !ui.dialogs.empty() || ShowsPopup() ||
-           (ui.screen == Screen::kRun && lesson.has_origin() && !is_run_of_rules);
+    const render::views::PlaceStack places = web_app->workspace.AllPlaces();
+    const Screen screen = places.back().screen;
+    const bool is_run_of_rules = places.size() > 1 && places.end()[-2].screen == Screen::kRules;
+    return screen > Screen::kRules || !web_app->ui.dialogs.empty() || ShowsPopup() ||
+           (screen == Screen::kRun && lesson.has_origin() && !is_run_of_rules);
 }
 // Whether what is on screen was opened on top of something else, to which Escape returns.
 EMSCRIPTEN_KEEPALIVE bool has_origin() {
-    const Screen screen = web_app->ui.screen;
-    return screen == Screen::kRun ? web_app->workspace.origin() != nullptr
-                                  : screen != Screen::kStart;
+    return web_app->workspace.AllPlaces().size() > 1 && CurrentScreen() != Screen::kStart;
 }
 // Closes the topmost of all these.
 EMSCRIPTEN_KEEPALIVE void close_top() {
     if (ShowsPopup()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else if (!web_app->ui.CloseTop()) {
+    } else if (!web_app->ui.CloseTopDialog()) {
         web_app->workspace.Apply(render::views::Return{});
     }
     web_app->loop->Wake();
@@ -578,7 +582,7 @@ EMSCRIPTEN_KEEPALIVE const char* address() {
 // Whether the screen still shows exactly what a link has opened.
 EMSCRIPTEN_KEEPALIVE bool is_as_linked() {
     return web_app->workspace.saved_run().is_unchanged_since_link() ||
-           web_app->ui.screen == Screen::kExperiments;
+           CurrentScreen() == Screen::kExperiments;
 }
 
 // Whether the progress has changed since the last call of `merge_progress`.
@@ -736,7 +740,7 @@ EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
 // Takes a clicker's step. Returns false if the view has no further step in that direction.
 EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     web_app->ui.is_screen_blank = false;
-    if (web_app->ui.screen != Screen::kRun) return false;
+    if (CurrentScreen() != Screen::kRun) return false;
     web_app->ui.toast_text.clear();
     web_app->ui.picture.selected_target = {};
     // Discard the time since the last frame, which would cut the animation short.
@@ -752,7 +756,8 @@ EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
 EMSCRIPTEN_KEEPALIVE bool needs_keys() {
     const render::views::UiState& ui = web_app->ui;
     return ImGui::GetIO().WantTextInput || ui.picture.menu_popup_opened || ui.pointer_zoom > 1 ||
-           !ui.dialogs.empty() || (ui.screen != Screen::kRun && ui.screen != Screen::kStart);
+           !ui.dialogs.empty() ||
+           (CurrentScreen() != Screen::kRun && CurrentScreen() != Screen::kStart);
 }
 
 // Opens a file that JavaScript has written to the virtual file system.

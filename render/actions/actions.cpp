@@ -65,7 +65,7 @@ auto PostsCommand(const sim::Command& command) {
 ActionSpec MakeAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
                       std::function<void(const View&)> handler,
                       std::function<MsgId(const View&)> disabled_reason = {},
-                      std::function<bool(const UiState&)> is_on = {}) {
+                      std::function<bool(const View&)> is_on = {}) {
     return {title,
             description,
             std::move(chords),
@@ -78,7 +78,7 @@ ActionSpec Switch(MsgId title, MsgId description, bool UiState::*field,
                   std::vector<KeyChord> chords = {}) {
     const auto toggle = [=](const View& view) { view.ui.*field = !(view.ui.*field); };
     return MakeAction(title, description, std::move(chords), toggle, {},
-                      [=](const UiState& ui) { return ui.*field; });
+                      [=](const View& view) { return view.ui.*field; });
 }
 
 ActionSpec Switch(MsgId title, MsgId description, bool Settings::*field) {
@@ -86,15 +86,15 @@ ActionSpec Switch(MsgId title, MsgId description, bool Settings::*field) {
         view.ui.settings.*field = !(view.ui.settings.*field);
     };
     return MakeAction(title, description, {}, toggle, {},
-                      [=](const UiState& ui) { return ui.settings.*field; });
+                      [=](const View& view) { return view.ui.settings.*field; });
 }
 
 // Toggles a dialog.
 ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Dialog dialog,
                         Action id = Action::kOther) {
-    const auto is_on = [=](const UiState& ui) { return ui.top_dialog() == dialog; };
+    const auto is_on = [=](const View& view) { return view.ui.top_dialog() == dialog; };
     const auto toggle = [=](const View& view) {
-        if (is_on(view.ui)) return view.ui.Close(dialog);
+        if (is_on(view)) return view.ui.Close(dialog);
         view.ui.requested_dialog = dialog;
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
@@ -106,10 +106,12 @@ ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> ch
 // Opens or closes a screen.
 ActionSpec ScreenAction(MsgId title, MsgId description, std::vector<KeyChord> chords, Screen screen,
                         Action id) {
-    const auto is_on = [=](const UiState& ui) { return ui.screen == screen && ui.dialogs.empty(); };
+    const auto is_on = [=](const View& view) {
+        return view.screen() == screen && view.ui.dialogs.empty();
+    };
     const auto toggle = [=](const View& view) {
-        if (!is_on(view.ui)) return view.ui.Open(screen);
-        view.ui.CloseTop();
+        if (!is_on(view)) return view.Open(screen);
+        view.PostIntent(Return{});
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
     spec.id = id;
@@ -346,8 +348,10 @@ std::vector<ActionSpec> ToolActions() {
 
 // ---- Panels and views ----
 
-void IntoDock(UiState& ui, ViewKind kind) {
-    if (kind != ViewById("logs") && kind != ViewById("rules")) ui.in_present_mode = false;
+void IntoDock(const View& view, ViewKind kind) {
+    UiState& ui = view.ui;
+    if (view.place().in_present_mode && kind != ViewById("logs") && kind != ViewById("rules"))
+        view.PostIntent(SetPresentMode{false});
     ui.why_not_goal.reset();
     if (ui.settings.stage_view == kind || kind == ViewById("ring"))
         PutOnStage(ui, ViewById("ring"));
@@ -356,20 +360,29 @@ void IntoDock(UiState& ui, ViewKind kind) {
 
 // Does nothing while presenting, because a clicker's start button sends its keys again and again.
 void StartPresenting(const View& view) {
-    view.ui.in_present_mode = true;
+    view.PostIntent(SetPresentMode{true});
     // After its last page, a lecture has become an ordinary run.
     if (view.app_state.narration.kind == RunKind::kLecture &&
         view.app_state.narration.page_count == 0)
         view.PostIntent(Restart{});
 }
 
+ActionSpec PresentAction() {
+    const auto is_on = [](const View& view) { return view.place().in_present_mode; };
+    const auto toggle = [=](const View& view) { view.PostIntent(SetPresentMode{!is_on(view)}); };
+    return WithId(
+        Action::kPresent,
+        MakeAction(_("Present"), _("Show only the cluster, the logs and a large caption."),
+                   {ImGuiKey_F}, toggle, {}, is_on));
+}
+
 ActionSpec PresenterViewAction() {
     const auto toggle = [](const View& view) {
-        view.ui.uses_presenter_view = !ShowsPresenterView(view.ui);
+        view.ui.uses_presenter_view = !view.ShowsPresenterView();
         if (!HasLessonLayout(view.app_state.narration.kind)) StartPresenting(view);
     };
     const auto disabled_reason = [](const View& view) {
-        if (IsPresenting(view.ui)) return MsgId();
+        if (IsPresenting(view.app_state.places)) return MsgId();
         return HasLessonLayout(view.app_state.narration.kind) ? NotAvailableInLesson(view)
                                                               : MsgId();
     };
@@ -378,7 +391,7 @@ ActionSpec PresenterViewAction() {
         WithId(Action::kPresenterView,
                MakeAction(_("Presenter view"),
                           _("Show the slide in a second window, and your notes in this one."),
-                          {ImGuiKey_V}, toggle, disabled_reason, ShowsPresenterView)));
+                          {ImGuiKey_V}, toggle, disabled_reason, &View::ShowsPresenterView)));
 }
 
 ActionSpec SwapScreensAction() {
@@ -412,9 +425,7 @@ std::vector<ActionSpec> ViewActions() {
         return view.OnSlide() ? MsgId() : _("Available only while slides are presented.");
     };
     std::vector<ActionSpec> specs{
-        WithId(Action::kPresent,
-               Switch(_("Present"), _("Show only the cluster, the logs and a large caption."),
-                      &UiState::in_present_mode, {ImGuiKey_F})),
+        PresentAction(),
         WithId(Action::kStartPresenting,
                MakeAction(_("Start or resume presenting"),
                           _("Enter Present mode, at the current slide of a lecture."),
@@ -427,7 +438,7 @@ std::vector<ActionSpec> ViewActions() {
             [](const View& view) {
                 view.input.logs_show_progress = !view.input.logs_show_progress;
             },
-            {}, [](const UiState& ui) { return ui.picture.logs_show_progress; }),
+            {}, [](const View& view) { return view.ui.picture.logs_show_progress; }),
         Switch(_("Show disk and memory"),
                _("Show what each server has persisted, and what a crash would lose."),
                &UiState::show_disks),
@@ -437,18 +448,18 @@ std::vector<ActionSpec> ViewActions() {
         const ViewSpec& spec = kViewSpecs[i];
         specs.push_back(MakeAction(
             spec.dock_action_title, spec.description, {},
-            [=](const View& view) { IntoDock(view.ui, kind); }, {},
-            [=](const UiState& ui) { return Shows(ui, kind); }));
+            [=](const View& view) { IntoDock(view, kind); }, {},
+            [=](const View& view) { return Shows(view.ui, kind); }));
         specs.push_back(MakeAction(
             spec.stage_action_title, spec.description, {},
             [=](const View& view) { PutOnStage(view.ui, kind); }, {},
-            [=](const UiState& ui) { return ui.settings.stage_view == kind; }));
+            [=](const View& view) { return view.ui.settings.stage_view == kind; }));
     }
     for (const raft::explain::RuleHandler& handler : raft::explain::RuleHandlers()) {
         specs.push_back(MakeAction(handler.name, _("Show these rules in the Rules panel."), {},
                                    [&handler](const View& view) {
                                        if (!Shows(view.ui, ViewById("rules")))
-                                           IntoDock(view.ui, ViewById("rules"));
+                                           IntoDock(view, ViewById("rules"));
                                        view.ui.rule_handler_id = handler.id;
                                        view.ui.needs_another_frame = true;
                                    }));
@@ -456,8 +467,9 @@ std::vector<ActionSpec> ViewActions() {
     specs.push_back(WithScope(
         ActionScope::kEverywhere,
         MakeAction(_("Arrange servers in a ring"), _("Change where the servers are drawn."), {},
-                   PostsIntent(PlaceServers{}), {},
-                   [](const UiState& ui) { return ui.settings.custom_server_positions.empty(); })));
+                   PostsIntent(PlaceServers{}), {}, [](const View& view) {
+                       return view.ui.settings.custom_server_positions.empty();
+                   })));
     return specs;
 }
 
@@ -482,7 +494,7 @@ std::vector<ActionSpec> AppearanceActions() {
     const auto theme = [](MsgId title, MsgId description, ThemeKind kind) {
         const auto choose = [=](const View& view) { view.ui.settings.theme = kind; };
         return MakeAction(title, description, {}, choose, {},
-                          [=](const UiState& ui) { return ui.settings.theme == kind; });
+                          [=](const View& view) { return view.ui.settings.theme == kind; });
     };
     return {
         MakeAction(_("Switch theme"), _("Cycle through the light, dark and projector themes."), {},
@@ -534,19 +546,19 @@ std::vector<ActionSpec> AppearanceActions() {
 // ---- Application ----
 
 void GoToSandbox(const View& view) {
-    view.ui.Open(Screen::kRun);
+    view.Open(Screen::kRun);
     view.PostIntent(OpenSandbox{});
 }
 
 void GoToCourse(const View& view) {
-    view.ui.Open(Screen::kStart);
+    view.Open(Screen::kStart);
 }
 
 std::vector<ActionSpec> ProgramActions() {
     ActionSpec legend = DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."),
                                      {}, Dialog::kLegend, Action::kLegend);
     legend.disabled_reason = [](const View& view) {
-        return Unless(view.ui.screen == Screen::kRun, _("Not available on this page."));
+        return Unless(view.screen() == Screen::kRun, _("Not available on this page."));
     };
     return {
         WithId(Action::kSandbox,
@@ -555,9 +567,9 @@ std::vector<ActionSpec> ProgramActions() {
                MakeAction(_("Course"), _("Open the start page with all lessons."), {}, GoToCourse)),
         WithId(Action::kScenarios,
                MakeAction(_("Scenarios"), _("Open a prepared scenario."), {},
-                          [](const View& view) { view.ui.Open(Screen::kScenarios); })),
+                          [](const View& view) { view.Open(Screen::kScenarios); })),
         MakeAction(_("Mock exam"), _("Answer one question on each topic, and get a score."), {},
-                   [](const View& view) { view.ui.Open(Screen::kMockExam); }),
+                   [](const View& view) { view.Open(Screen::kMockExam); }),
         DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
                      Action::kTools),
         DialogAction(_("Command palette"),
@@ -644,16 +656,15 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
     // The class would see whichever run was open last.
     const bool presents = spec.id == Action::kPresent || spec.id == Action::kStartPresenting ||
                           spec.id == Action::kPresenterView;
-    if (presents && IsCourseScreen(view.ui.screen))
-        return _("Open a lecture or the sandbox first.");
-    if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
-        if (IsCourseScreen(view.ui.screen)) return _("Open the sandbox first.");
+    if (presents && IsCourseScreen(view.screen())) return _("Open a lecture or the sandbox first.");
+    if (view.InLessonOrSlide() && spec.scope == ActionScope::kSandbox) {
+        if (IsCourseScreen(view.screen())) return _("Open the sandbox first.");
         if (!view.OnSlide()) return NotAvailableInLesson(view);
         if (spec.id != Action::kPresent && spec.id != Action::kSave &&
             spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
             return _("Not available in Present mode.");
     }
-    if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
+    if (view.InLessonOrSlide() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
         if (!view.AcceptsActions()) return view.app_state.narration.WhyNoSideRun();
         if (spec.group != ActionGroup::kCluster)
             return _("Act on the cluster first, to start a run of your own.");
@@ -672,12 +683,12 @@ MsgId WhyNoSpeed(const View& view) {
                : MsgId();
 }
 
-bool IsOn(const UiState& ui, const ActionSpec& spec) {
-    return spec.is_on && spec.is_on(ui);
+bool IsOn(const View& view, const ActionSpec& spec) {
+    return spec.is_on && spec.is_on(view);
 }
 
-bool IsOn(const UiState& ui, Action action) {
-    return IsOn(ui, SpecOf(action));
+bool IsOn(const View& view, Action action) {
+    return IsOn(view, SpecOf(action));
 }
 
 void Perform(const View& view, const ActionSpec& spec) {
@@ -686,8 +697,8 @@ void Perform(const View& view, const ActionSpec& spec) {
     if (!reason.empty()) return;
     // These groups act on the cluster or its panels, which a screen would hide.
     if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
-        view.ui.screen != Screen::kRun)
-        view.ui.Open(Screen::kRun);
+        view.screen() != Screen::kRun)
+        view.Open(Screen::kRun);
     spec.handler(view);
 }
 
@@ -763,7 +774,7 @@ bool LeavesTextAlone(const KeyChord& chord) {
 // Returns whether the shortcut of `spec` works although a dialog covers the run.
 bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     const UiState& ui = view.ui;
-    if (spec.toggles_dialog && IsOn(ui, spec)) return true;
+    if (spec.toggles_dialog && IsOn(view, spec)) return true;
     if (IsJobActive(view)) return false;
     return spec.id == Action::kSave && ui.top_dialog() == Dialog::kAllSlides;
 }
@@ -786,8 +797,8 @@ void HandleActions(const View& view) {
 bool EscapeReturns(const View& view) {
     const UiState& ui = view.ui;
     const Narration& narration = view.app_state.narration;
-    if (view.InLesson() && (narration.has_left_page() || narration.is_scene)) return true;
-    if (ui.in_present_mode) return !ui.origins.empty() && ui.origins.back().in_present_mode;
+    if (view.InLessonOrSlide() && (narration.has_left_page() || narration.is_scene)) return true;
+    if (view.place().in_present_mode) return view.origin()->in_present_mode;
     return ui.picture.selected_target.kind == TargetKind::kNone && !ui.why_event_id;
 }
 
@@ -801,11 +812,12 @@ void HandleEscape(const View& view) {
     // The run behind a new user's start page is nothing that they have chosen.
     const bool has_own_run =
         view.ViewState<RunVisibility>().was_shown || view.app_state.was_resumed;
-    if (ui.screen == Screen::kStart && ui.dialogs.empty() && !has_own_run) return;
+    if (view.screen() == Screen::kStart && ui.dialogs.empty() && !has_own_run) return;
     // A text field has used Escape, or `DrawScreen` has closed its screen.
-    if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
+    if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTopDialog()) return;
+    if (view.screen() != Screen::kRun) return view.PostIntent(Return{});
     const Narration& narration = view.app_state.narration;
-    const bool can_return = view.app_state.origin_kind.has_value();
+    const bool can_return = view.origin() != nullptr;
     if (ui.picture.cut_drag) {
         ui.picture.cut_drag.reset();
     } else if (ui.why_not_goal && (!can_return || ui.why_not_goal != narration.why_not_goal)) {
@@ -814,11 +826,12 @@ void HandleEscape(const View& view) {
         ui.pointer_zoom = 1;
     } else if (can_return && EscapeReturns(view)) {
         ReturnToOrigin(view);
-    } else if (ui.in_present_mode) {
+    } else if (view.place().in_present_mode) {
         // A clicker's start button sends Escape and F5 in turn, but never Escape twice.
         const char* const request = view.Say(_("Press Esc again to leave Present mode."));
-        if (ui.toast_text == request) LeavePresentMode(view);
-        ui.toast_text = ui.in_present_mode ? request : "";
+        const bool is_second_press = ui.toast_text == request;
+        if (is_second_press) LeavePresentMode(view);
+        ui.toast_text = is_second_press ? "" : request;
     } else if (IsEmbedded(ui)) {
         ui.bare_layout.reset();
     } else if (!ui.toast_text.empty()) {
@@ -853,7 +866,7 @@ bool IsJobActive(const View& view) {
 
 bool IsModalOpen(const View& view) {
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
-           view.ui.screen != Screen::kRun || !view.ui.dialogs.empty();
+           view.screen() != Screen::kRun || !view.ui.dialogs.empty();
 }
 
 // The slide number that is being typed. It counts while the toast still shows `prompt`.
@@ -907,7 +920,7 @@ static bool HandleSlideKeys(const View& view) {
 static bool HandleNarrationKeys(const View& view) {
     using State = Narration::State;
     const Narration& narration = view.app_state.narration;
-    const bool is_side_run = narration.has_left_page() && view.InLesson();
+    const bool is_side_run = narration.has_left_page() && view.InLessonOrSlide();
     if ((narration.state == State::kInactive && !is_side_run) || ImGui::GetIO().WantTextInput)
         return false;
     if (is_side_run && IsPressed(ImGuiKey_Space)) return false;  // It plays and pauses.
@@ -921,8 +934,8 @@ static bool HandleNarrationKeys(const View& view) {
                                   ImGuiKey_Enter, ImGuiKey_KeypadEnter}))) {
         // Only a clicker's key skips the choice of a step, as it skips a task.
         if (narration.asks_for_step && narration.state == State::kQuestion &&
-            narration.selected_targets.empty() && !page_down_pressed && !view.ui.in_present_mode &&
-            !view.ui.bare_layout) {
+            narration.selected_targets.empty() && !page_down_pressed &&
+            !view.place().in_present_mode && !view.ui.bare_layout) {
             view.ui.toast_text = view.Say(_("Answer the question, or choose Skip."));
             return true;
         }
@@ -954,9 +967,9 @@ static bool HandleNarrationKeys(const View& view) {
 }
 
 void HandleKeys(const View& view) {
-    if (view.ui.screen == Screen::kRun) view.ViewState<RunVisibility>().was_shown = true;
+    if (view.screen() == Screen::kRun) view.ViewState<RunVisibility>().was_shown = true;
     if (view.ui.top_dialog() == Dialog::kConfirmation) {
-        if (EscapePressed()) view.ui.CloseTop();
+        if (EscapePressed()) view.ui.CloseTopDialog();
         return;
     }
     if (view.app_state.damaged_file_error != nullptr) {
@@ -974,12 +987,12 @@ void HandleKeys(const View& view) {
     if (EscapePressed()) return HandleEscape(view);
     if (ImGui::GetIO().WantTextInput) return;
     // Some clickers send up and down, which outside present mode belong to lists and menus.
-    if (view.ui.in_present_mode && !IsModalOpen(view)) {
+    if (view.place().in_present_mode && !IsModalOpen(view)) {
         if (IsPressed(Repeating(ImGuiKey_DownArrow))) Perform(view, Action::kStep);
         if (IsPressed(Repeating(ImGuiKey_UpArrow))) Perform(view, Action::kBack);
     }
     const bool selects_servers = view.OnSlide() ? view.StudentHasControl() : view.AcceptsActions();
-    if (IsModalOpen(view) || (view.InLesson() && !selects_servers)) return;
+    if (IsModalOpen(view) || (view.InLessonOrSlide() && !selects_servers)) return;
     // Digits select servers.
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;

@@ -107,7 +107,7 @@ struct ActionSpec {
     std::function<void(const View&)> handler{};
     // Returns why the action is disabled, or an empty message if it is enabled.
     std::function<MsgId(const View&)> disabled_reason{};
-    std::function<bool(const UiState&)> is_on{};  // For toggles: the current state.
+    std::function<bool(const View&)> is_on{};  // For toggles: the current state.
     Action id = Action::kOther;
     ActionGroup group = ActionGroup::kPlayback;
     bool toggles_dialog = false;            // Toggles a dialog or a screen.
@@ -125,8 +125,8 @@ struct ActionSpec {
 // Returns why the speed cannot be changed; empty if it can.
 [[nodiscard]] MsgId WhyNoSpeed(const View& view);
 // Return the state of a toggle; false for an action that is not a toggle.
-[[nodiscard]] bool IsOn(const UiState& ui, const ActionSpec& spec);
-[[nodiscard]] bool IsOn(const UiState& ui, Action action);
+[[nodiscard]] bool IsOn(const View& view, const ActionSpec& spec);
+[[nodiscard]] bool IsOn(const View& view, Action action);
 // Runs the action, or sets `UiState::toast_text` to the reason why it is disabled.
 void Perform(const View& view, const ActionSpec& spec);
 void Perform(const View& view, Action action);

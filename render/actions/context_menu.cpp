@@ -57,7 +57,7 @@ float MenuIndent(const Theme& theme, const MenuRow& row) {
 
 // The space above and below a one-line row, so that a finger can hit it.
 float MenuRowPadding(const View& view) {
-    return view.ui.is_touch_input && view.InLesson() ? 5 * view.theme.scale : 0;
+    return view.ui.is_touch_input && view.InLessonOrSlide() ? 5 * view.theme.scale : 0;
 }
 
 std::size_t ChipsPerRow(const Theme& theme, float width) {
@@ -116,7 +116,7 @@ Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
     const float margin = view.theme.spacing.tight;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize) - Vec2{margin, margin};
     const Vec2 limit =
-        view.InLesson() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
+        view.InLessonOrSlide() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
     size = size + FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
     if (size.y > screen.y - margin)
         size = {size.x + ImGui::GetStyle().ScrollbarSize, screen.y - margin};
@@ -150,7 +150,7 @@ void OutlineFocus(const View& view, const Rect& button) {
 
 // Marks the picked servers in the picture, and returns the one that has just been clicked there.
 std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& picked_servers) {
-    if (view.ui.screen != Screen::kRun || !Shows(view.ui, ViewById("ring"))) return std::nullopt;
+    if (view.screen() != Screen::kRun || !Shows(view.ui, ViewById("ring"))) return std::nullopt;
     const Theme& theme = view.theme;
     const RingLayout& ring = LastRingLayout(view.ui.script_view_state);
     const ImRect menu = ImGui::GetCurrentWindow()->Rect();
@@ -575,13 +575,15 @@ void DrawMenu(const View& view) {
         // Otherwise the message would arrive before the user has chosen.
         const bool message_is_moving =
             ui.picture.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
-        if (message_is_moving && (!view.InLesson() || view.app_state.narration.has_left_page()))
+        if (message_is_moving &&
+            (!view.InLessonOrSlide() || view.app_state.narration.has_left_page()))
             view.PostIntent(Pause{});
     }
-    const bool is_lesson_menu = view.InLesson() && state.place.submenu == Submenu::kMain;
+    const bool is_lesson_menu = view.InLessonOrSlide() && state.place.submenu == Submenu::kMain;
     Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.picture.menu_target)
                                : MenuOf(view, ui.picture.menu_target, state.place);
-    if (!view.InLesson() && !menu.rows.empty() && ui.picture.menu_target.kind != TargetKind::kRing)
+    if (!view.InLessonOrSlide() && !menu.rows.empty() &&
+        ui.picture.menu_target.kind != TargetKind::kRing)
         KeepFirstRows(state, menu);
     const Vec2 size = MenuSize(view, menu);
     if (menu.picker_server_count > 0)
@@ -593,13 +595,13 @@ void DrawMenu(const View& view) {
     if (ImGui::BeginPopup(kMenuId, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         const bool user_left_menu =
-            !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
+            !view.InLessonOrSlide() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
         if (user_left_menu && ui.picture.menu_target.kind == TargetKind::kRing)
             request.closed_by_current_click = state.initial_submenu;
         // The target can vanish, and a lesson's task or page can end, while the menu is open.
         const bool is_on_page =
             view.AcceptsActions() && view.app_state.narration.page == state.lesson_page;
-        const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !is_on_page);
+        const bool is_obsolete = menu.rows.empty() || (view.InLessonOrSlide() && !is_on_page);
         // A clicker has no other way to close it.
         const bool is_clicker_key =
             ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp);

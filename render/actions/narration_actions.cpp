@@ -48,10 +48,11 @@ void PickChoice(const View& view, std::size_t choice_index) {
 
 void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
-    if (view.InLesson())
+    if (view.InLessonOrSlide())
         view.ui.picture.selected_target = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
-    if (view.OnSlide() && !view.ui.shows_title_slide && narration.page == narration.page_count &&
+    if (view.OnSlide() && !view.place().shows_title_slide &&
+        narration.page == narration.page_count &&
         (narration.state == Narration::State::kWaiting ||
          std::ranges::any_of(narration.choices, &Narration::Choice::is_correct))) {
         // One press too many must not end the presentation.
@@ -63,7 +64,7 @@ void AdvanceNarration(const View& view) {
     } else if (narration.chosen_bugs) {
         view.PostIntent(ShowRules{*narration.chosen_bugs});
     } else if (narration.next_lesson_id.empty()) {
-        view.ui.Open(Screen::kStart);
+        view.Open(Screen::kStart);
     } else {
         view.PostIntent(OpenScenario{narration.next_lesson_id});
     }
@@ -75,12 +76,13 @@ void ReturnToOrigin(const View& view) {
     view.PostIntent(Return{});
 }
 
-void LeavePresentMode(const View& view) {
-    view.ui.in_present_mode = false;
+void LeavePresentMode(const View& view, Screen usual_screen) {
+    view.PostIntent(SetPresentMode{false});
     const LectureOrigin& origin = view.ViewState<LectureOrigin>();
-    if (view.app_state.narration.kind == RunKind::kLecture &&
-        origin.path_or_id == view.app_state.script_path_or_id)
-        view.ui.Open(origin.screen);
+    const bool has_origin = view.app_state.narration.kind == RunKind::kLecture &&
+                            origin.path_or_id == view.app_state.script_path_or_id &&
+                            origin.screen != Screen::kRun;
+    view.Open(has_origin ? origin.screen : usual_screen);
 }
 
 }  // namespace render::views

@@ -26,6 +26,7 @@ struct LectureOrigin {
     Screen screen = Screen::kRun;
 };
 // Ends Present mode. A lecture that was opened from a screen returns there, and can be resumed.
-void LeavePresentMode(const View& view);
+// Anything else leads to `usual_screen`.
+void LeavePresentMode(const View& view, Screen usual_screen = Screen::kRun);
 
 }  // namespace render::views

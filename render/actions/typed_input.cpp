@@ -67,7 +67,8 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
 
 // Returns why the screen has no view that answers `query`; empty if it has one.
 MsgId WhyQueryIsUnavailable(const View& view, const Intent& query) {
-    if (!view.InLesson() || !(query.Is<ShowWhyNot>() || query.Is<ReconstructCluster>())) return {};
+    if (!view.InLessonOrSlide() || !(query.Is<ShowWhyNot>() || query.Is<ReconstructCluster>()))
+        return {};
     return view.OnSlide() ? _("this is unavailable in Present mode; choose Exit, and ask again")
                           : _("this is unavailable during a lesson; use it in the sandbox");
 }

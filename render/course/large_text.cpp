@@ -61,7 +61,8 @@ Theme PictureTheme(const View& view) {
                              view.Shows(raft::sim::ScreenPart::kRing);
         return ThemeToFit(view, layout->picture, {390, is_tall ? 520.0F : 390.0F});
     }
-    if (view.InLesson() || view.ui.settings.stage_view != ViewById("ring")) return view.theme;
+    if (view.InLessonOrSlide() || view.ui.settings.stage_view != ViewById("ring"))
+        return view.theme;
     return ThemeToFit(view, view.ui.layout.main_view, {390, 280});
 }
 

@@ -34,8 +34,8 @@ using Navigation = PageRequest::Kind;
 // Returns whether a class reads the page: it is presented, or was opened from one that is.
 bool IsShownToClass(const View& view) {
     const bool is_export =
-        !view.shows_controls && (view.ui.bare_layout || !ShowsPresenterView(view.ui));
-    return !is_export && IsPresenting(view.ui);
+        !view.shows_controls && (view.ui.bare_layout || !view.ShowsPresenterView());
+    return !is_export && IsPresenting(view.app_state.places);
 }
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
@@ -231,7 +231,7 @@ class NarrationStrip {
     // Returns whether the strip is a column beside the stage, where each link needs its own row.
     // It leaves Play and the steps to the playback bar.
     [[nodiscard]] bool IsColumn() const {
-        return !scrolls_ && !view_.InLesson() && view_.ui.layout.caption.min.x > 0;
+        return !scrolls_ && !view_.InLessonOrSlide() && view_.ui.layout.caption.min.x > 0;
     }
 
     // Returns 0 unless Play and the steps have a row above the other links. That does not depend on
@@ -317,10 +317,10 @@ class NarrationStrip {
     // If the controls need further rows, it extends `area_` downwards.
     void DrawFooter(Rect footer) {
         if (!view_.shows_controls) return;
-        const TextStyle link_style{
-            theme_.text_muted,
-            view_.InLesson() && !IsOnPhone() ? theme_.font_size.large : theme_.font_size.body,
-            FontKind::kSemiBold};
+        const TextStyle link_style{theme_.text_muted,
+                                   view_.InLessonOrSlide() && !IsOnPhone() ? theme_.font_size.large
+                                                                           : theme_.font_size.body,
+                                   FontKind::kSemiBold};
         std::vector<PageLink> links = content_.links;
         if (IsColumn()) {
             for (const PageLink& link : std::exchange(links, {})) {
@@ -354,7 +354,7 @@ class NarrationStrip {
         if (narration_.in_side_run && IsNarrow() && !scrolls_) {
             const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
                                              {footer.min.x, y}, link_style);
-            if (link.clicked) view_.ui.shows_all_panels = true;
+            if (link.clicked) view_.PostIntent(ShowAllPanels{});
             free_area.min.x += link.width + theme_.spacing.medium;
         }
         const Vec2 end = DrawRightEnd(links, {footer.max.x, y}, free_area.min.x, link_style);
@@ -465,7 +465,7 @@ float NarrationHeight(const View& view) {
 }
 
 void DrawNarration(const View& view, const Rect& area) {
-    if (!view.app_state.narration.in_side_run || view.InLesson())
+    if (!view.app_state.narration.in_side_run || view.InLessonOrSlide())
         return NarrationStrip(view, area, area.height()).Draw();
     const Theme& theme = view.theme;
     const Rect row{{area.min.x, area.max.y - std::min(38 * theme.scale, area.height() / 3)},

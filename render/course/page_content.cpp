@@ -38,8 +38,8 @@ bool SkipsNextLesson(const View& view) {
     return next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
 }
 
-void ShowAllPanels(const View& view) {
-    view.ui.shows_all_panels = true;
+void AskForAllPanels(const View& view) {
+    view.PostIntent(ShowAllPanels{});
 }
 
 void FollowCommandLink(const View& view, const std::string& command) {
@@ -130,7 +130,7 @@ class PageWriter {
                                                     : theme_.text,
             kMinorFontScale);
         if (texts.size() > count) texts.back().continues_line = adds_question;
-        if (!narration_.offered_wrong_answer.empty() && view_.InLesson())
+        if (!narration_.offered_wrong_answer.empty() && view_.InLessonOrSlide())
             AddLink(texts,
                     raft::FormatText(_("Why not “{answer}”?"),
                                      {{"answer", narration_.offered_wrong_answer}}),
@@ -374,7 +374,7 @@ class PageWriter {
         const bool narrow = room_.is_narrow && !room_.scrolls;
         if (narration_.in_side_run) {
             if (!narrow)
-                links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
+                links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, AskForAllPanels});
             AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())

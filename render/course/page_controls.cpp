@@ -140,10 +140,10 @@ void DrawPageControls(const View& view) {
         DrawActionMark(WithTheme(view, PictureTheme(view)), mark,
                        "###action-mark-" + std::to_string(++number));
     // The narration strip has this button, but neither a slide nor a bare view shows one.
-    const bool is_side_run = view.app_state.narration.has_left_page() && view.InLesson();
+    const bool is_side_run = view.app_state.narration.has_left_page() && view.InLessonOrSlide();
     // The class needs no way back from a lecture that it has begun with.
-    const bool is_visit = NeedsReturnButton(view) && !view.ui.origins.empty() &&
-                          view.ui.origins.back().in_present_mode;
+    const bool is_visit =
+        NeedsReturnButton(view) && view.origin() != nullptr && view.origin()->in_present_mode;
     if ((is_side_run || is_visit) && (view.OnSlide() || view.ui.bare_layout))
         DrawReturnButton(view);
 }

@@ -83,7 +83,7 @@ void ReturnForGesture(const View& view) {
 
 bool IsOwnRun(const View& view) {
     const Narration& narration = view.app_state.narration;
-    return narration.has_left_page() && RecordsAnswers(narration.kind) && view.InLesson();
+    return narration.has_left_page() && RecordsAnswers(narration.kind) && view.InLessonOrSlide();
 }
 
 std::vector<std::string> LatestMilestones(const View& view) {

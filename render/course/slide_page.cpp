@@ -59,7 +59,7 @@ SlideLayout DrawSlideOnScreen(const View& view, const SlideContent& slide,
 
 SlideContent CurrentSlide(const View& view) {
     const AppState& app_state = view.app_state;
-    if (view.ui.shows_title_slide) return {.title = view.translator.Say(app_state.title)};
+    if (view.place().shows_title_slide) return {.title = view.translator.Say(app_state.title)};
     SlideContent slide = SlideContentOf(app_state.narration, view.translator);
     if (view.ui.bare_layout && view.ui.bare_layout->caption)
         slide.caption = {*view.ui.bare_layout->caption};
@@ -198,14 +198,13 @@ bool FollowPointerAtControls(const View& view, const Rect& bar) {
 
 void ExitSlides(const View& view) {
     if (IsReadOnPhone(view) && NeedsReturnButton(view)) return PressReturnButton(view);
-    LeavePresentMode(view);
     // A phone has no use for the panels behind the slide.
-    if (IsReadOnPhone(view) && view.ui.screen == Screen::kRun) view.ui.Open(Screen::kStart);
+    LeavePresentMode(view, IsReadOnPhone(view) ? Screen::kStart : Screen::kRun);
 }
 
 // Names the keys at the bottom of the title slide, because the later slides have no controls.
 void DrawKeysHint(const View& view, Vec2 screen) {
-    if (!view.ui.shows_title_slide || !view.shows_controls || view.ui.is_touch_input) return;
+    if (!view.place().shows_title_slide || !view.shows_controls || view.ui.is_touch_input) return;
     const Theme& theme = view.theme;
     WindowCanvas(view).Text(
         {screen.x / 2, screen.y - theme.spacing.huge},
@@ -224,7 +223,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         !view.ui.is_touch_input && ImGui::IsMousePosValid() && view.ui.tooltip_seconds_left > 0;
     // A side run has no other control for its steps.
     const bool is_needed =
-        view.app_state.narration.has_left_page() || view.ui.shows_title_slide || is_pointing;
+        view.app_state.narration.has_left_page() || view.place().shows_title_slide || is_pointing;
     if (!view.shows_controls || view.ui.captures_frame || !(is_shown || is_needed)) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
@@ -250,12 +249,12 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     } else {
         if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
-        if (!view.ui.shows_title_slide && link("###slide-previous", _("Previous", "slide")))
+        if (!view.place().shows_title_slide && link("###slide-previous", _("Previous", "slide")))
             view.PostIntent(PageRequest{PageRequest::Kind::kBack});
     }
     // A lecturer who prepares a class looks for the other links on the title slide. On a touch
     // screen they would never go away.
-    const bool is_preparing = view.ui.shows_title_slide && is_pointing;
+    const bool is_preparing = view.place().shows_title_slide && is_pointing;
     if (!is_shown && !is_preparing) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
@@ -263,7 +262,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         Perform(view, Action::kPresent);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);
-    if (view.ui.can_swap_screens && !ShowsPresenterView(view.ui) &&
+    if (view.ui.can_swap_screens && !view.ShowsPresenterView() &&
         link("###swap-screens", _("Swap screens")))
         Perform(view, Action::kSwapScreens);
     if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
@@ -528,12 +527,12 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     // A reload can lead to a script without slides.
     if (!view.OnSlide()) {
-        view.ui.in_present_mode = false;
-        return static_cast<void>(view.ui.CloseTop());
+        view.PostIntent(SetPresentMode{false});
+        return view.ui.Close(Dialog::kAllSlides);
     }
     OverviewState& state = view.ScriptViewState<OverviewState>();
     if (!state.selected_number)
-        state.selected_number = view.ui.shows_title_slide ? 0 : view.app_state.narration.page;
+        state.selected_number = view.place().shows_title_slide ? 0 : view.app_state.narration.page;
     // The titles in the small slides may not be legible.
     std::string heading = view.Say(_("All slides"));
     const bool names_slide = !IsPhoneWidth(screen.x, theme.scale);

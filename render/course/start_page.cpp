@@ -37,11 +37,14 @@ namespace {
 // ---- Lessons, scenarios and exercises ----
 
 void OpenAndClose(const View& view, const OpenScenario& request) {
+    view.ui.dialogs.clear();
+    if (view.screen() == Screen::kScenarios) view.PostIntent(Return{});
+    // For a run on top, the screen stays, so that it is the one to return to.
+    if (!request.is_on_top) {
+        view.ViewState<LectureOrigin>() = {request.path, view.screen()};
+        view.Open(Screen::kRun);
+    }
     view.PostIntent(request);
-    if (!request.is_on_top) view.ViewState<LectureOrigin>() = {request.path, view.ui.screen};
-    // For a run on top, the page stays, so that it is the one to return to.
-    if (view.ui.screen == Screen::kScenarios) view.ui.CloseTop();
-    view.ui.Open(request.is_on_top ? view.ui.screen : Screen::kRun);
 }
 
 // Returns whether a lesson was finished, or a scenario opened.
@@ -116,14 +119,14 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
     row.text = scenario.description;
     row.is_current = scenario.id == view.app_state.script_path_or_id;
     // A lecture is no visit, and neither is a lesson that is begun from the start page.
-    const bool is_visit = view.ui.screen == Screen::kScenarios && !scenario.IsBuiltInLecture();
+    const bool is_visit = view.screen() == Screen::kScenarios && !scenario.IsBuiltInLecture();
     if (form.Row(row)) OpenAndClose(view, {.path = scenario.id, .is_on_top = is_visit});
 }
 
 // Opens the result's lesson or scenario, or starts typing its command in the palette.
 void OpenResult(const View& view, const SearchResult& result) {
     using Kind = SearchResult::Kind;
-    const bool is_visit = (result.kind != Kind::kLesson || view.ui.screen == Screen::kScenarios) &&
+    const bool is_visit = (result.kind != Kind::kLesson || view.screen() == Screen::kScenarios) &&
                           !result.is_whole_lecture();
     if (result.scenario != nullptr)
         OpenAndClose(view, {.path = result.scenario->id,
@@ -135,7 +138,7 @@ void OpenResult(const View& view, const SearchResult& result) {
         Perform(view, *result.action);
     }
     if (result.kind == Kind::kCommand) {
-        view.ui.Open(Screen::kRun);
+        view.Open(Screen::kRun);
         view.PostIntent(Explain{"help " + result.title.In(view.ui.settings.language)});
     }
 }
@@ -158,7 +161,7 @@ void DescribeResult(Form& form, const SearchResult& result) {
 // Adds the search field and its results. Returns false if there are no search terms.
 bool DescribeSearch(Form& form, std::string& query) {
     const View& view = form.view;
-    const bool lists_scenarios = view.ui.screen == Screen::kScenarios;
+    const bool lists_scenarios = view.screen() == Screen::kScenarios;
     form.NewLine();
     // Among the scenarios, typing searches at once, but an on-screen keyboard would cover them.
     form.Field(_("Search"), query,
@@ -348,9 +351,9 @@ void DescribeRecentItem(Form& form, const RecentItem& item) {
                    .is_current = item.is_on_screen,
                    .id = std::to_string(item.autosave_id)}))
         return;
+    view.Open(Screen::kRun);
+    view.PostIntent(SetPresentMode{false});
     view.PostIntent(ResumeRun{item.autosave_id});
-    view.ui.Open(Screen::kRun);
-    view.ui.in_present_mode = false;
 }
 
 void DescribeRecentWork(Form& form) {
@@ -406,11 +409,11 @@ struct StartPage {
 
 void TakeCourseStep(const View& view) {
     const CourseStep step = NextCourseStep(view);
+    view.Open(Screen::kRun);
     // Reopening the lesson that is already open would start its task again.
     if (step.lesson != nullptr && (view.app_state.script_path_or_id != step.lesson->id ||
                                    step.page > view.app_state.narration.page))
         view.PostIntent(OpenScenario{step.lesson->id});
-    view.ui.Open(Screen::kRun);
 }
 
 void DescribeTopic(Form& form, const Topic& topic) {
@@ -453,9 +456,10 @@ void DescribeIntroduction(Form& form) {
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
         view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Screen::kStart};
-        view.ui.Open(Screen::kRun);
+        view.Open(Screen::kRun);
         // The panels would give the answer to a slide's question away.
-        if (is_lecture && !app_state.narration.has_left_page()) view.ui.in_present_mode = true;
+        if (is_lecture && !app_state.narration.has_left_page())
+            view.PostIntent(SetPresentMode{true});
     }
 }
 
@@ -479,7 +483,7 @@ void DescribePractice(Form& form) {
                          {{"right", exam.score.value_or(0)},
                           {"all", raft::course::ExamTopicsOn(MockExamLessons(view)).size()}});
     if (form.Row({.title = _("Mock exam"), .tag = score, .icon = Icon::kPlay}))
-        view.ui.Open(Screen::kMockExam);
+        view.Open(Screen::kMockExam);
     for (const Scenario& scenario : view.app_state.scenarios) {
         if (scenario.id == raft::course::kFinalLessonId) DescribeScenario(form, scenario);
     }
@@ -605,7 +609,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
 }  // namespace
 
 void ForgetStartPageSearch(const View& view) {
-    if (std::ranges::count(view.ui.origins, Screen::kStart, &Origin::screen) == 0)
+    if (!HasScreen(view.app_state.places, Screen::kStart))
         view.ViewState<StartPage>().query.clear();
 }
 

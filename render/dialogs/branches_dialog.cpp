@@ -340,8 +340,8 @@ void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
     if (!view.app_state.readable_part_description->empty()) {
         paragraphs.push_back(*view.app_state.readable_part_description);
         buttons.push_back({"###open-good", _("Open the readable part"), [&] {
+                               view.Open(Screen::kRun);
                                view.PostIntent(ResolveDamagedFile{true});
-                               view.ui.Open(Screen::kRun);
                            }});
     }
     DrawModalQuestion(view, _("This file is damaged"), paragraphs, buttons);
@@ -358,7 +358,7 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
     const auto save = [&] {
         view.ui.Close(Dialog::kConfirmation);
-        view.ui.Open(Screen::kRun);
+        view.Open(Screen::kRun);
         view.PostIntent(ResumeRun{question.run_to_save});
         view.ui.requested_dialog = Dialog::kSave;
     };

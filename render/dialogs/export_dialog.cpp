@@ -574,11 +574,11 @@ class ExportSheet {
             views = {*named};
             return;
         }
-        if (!view.InLesson()) views = {ui_.settings.stage_view, UpperSideView(ui_)};
+        if (!view.InLessonOrSlide()) views = {ui_.settings.stage_view, UpperSideView(ui_)};
         const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
-        if (view.InLesson() && (view.Shows(raft::sim::ScreenPart::kRing) || !shows_logs))
+        if (view.InLessonOrSlide() && (view.Shows(raft::sim::ScreenPart::kRing) || !shows_logs))
             views.push_back(ViewById("ring"));
-        if (view.InLesson() && shows_logs) views.push_back(ViewById("logs"));
+        if (view.InLessonOrSlide() && shows_logs) views.push_back(ViewById("logs"));
     }
 
     void Describe() {
@@ -780,7 +780,7 @@ class ExportSheet {
             (HasView(ViewById("server")) || HasView(ViewById("internals"))))
             request.options.selection = {selected, ui_.picture.selected_target.id, 0};
         if (UsesCustomPositions(ui_, view_.cluster.initial_membership().server_count()) &&
-            HasView(ViewById("ring")) && !view_.InLesson()) {
+            HasView(ViewById("ring")) && !view_.InLessonOrSlide()) {
             const auto rounded = [](float x) {
                 return std::round(Clamp(x, 0.0F, 1.0F) * 100) / 100;
             };

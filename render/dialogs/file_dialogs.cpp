@@ -118,9 +118,8 @@ void DescribeOpenDialog(Form& form) {
     // What is not a file of this folder may be a scenario's id, or a link.
     std::error_code error;
     const std::string path = browser.path(view);
+    view.Open(Screen::kRun);
     view.PostIntent(OpenScenario{files::is_regular_file(path, error) ? path : browser.typed_path});
-    if (view.ui.screen == Screen::kScenarios) view.ui.CloseTop();
-    view.ui.Open(Screen::kRun);
 }
 
 // Asks for the folder and the name of a file to write. Returns true once they are confirmed.

@@ -241,7 +241,7 @@ void DrawLegendDialog(const View& view, Vec2 /*screen*/) {
     // Where it can, it covers the tabs, and leaves visible all that it explains.
     const ScreenLayout& layout = view.ui.layout;
     const bool covers_tabs =
-        !view.InLesson() && layout.logs.height() > 0 && layout.tabbed_panel.height() > 0;
+        !view.InLessonOrSlide() && layout.logs.height() > 0 && layout.tabbed_panel.height() > 0;
     Rect area = covers_tabs ? layout.tabbed_panel : AreaBesideCluster(view);
     // The canvas of an HTML lesson has only the picture. The legend covers the text below it.
     const bool is_below = HtmlLayoutOf(view) == HtmlLayout::kLesson;

@@ -310,9 +310,10 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
         row.action == nullptr
             ? row.intent->Is<ShowRules>() ||
                   (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top)
-            : IsCourseScreen(ui.screen) || row.action->group == ActionGroup::kTools ||
+            : IsCourseScreen(view.screen()) || row.action->group == ActionGroup::kTools ||
                   row.action->group == ActionGroup::kAppearance;
-    ui.Open(keeps_screen ? ui.screen : Screen::kRun);
+    ui.dialogs.clear();
+    if (!keeps_screen) view.Open(Screen::kRun);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";
     if (const auto* command_text = row.intent->As<RunCommandText>()) text = command_text->text;

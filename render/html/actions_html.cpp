@@ -53,11 +53,11 @@ void WriteMenusOf(const View& view, HtmlWriter& html, const std::vector<Target>&
         const std::string key = "do " + name + " " + std::to_string(target.id);
         html.Open("div", {{"data-key", key}, {"class", "menu"}});
         // The sandbox has some twenty actions for each server.
-        const bool is_folded = !view.InLesson() && !html.Disclosure(key + " menu", name);
+        const bool is_folded = !view.InLessonOrSlide() && !html.Disclosure(key + " menu", name);
         if (!is_folded) {
             const Menu menu =
-                view.InLesson() ? LessonMenuOf(view, target) : MenuOf(view, target, place);
-            if (view.InLesson()) html.Add("b", name, {{"aria-hidden", "true"}});
+                view.InLessonOrSlide() ? LessonMenuOf(view, target) : MenuOf(view, target, place);
+            if (view.InLessonOrSlide()) html.Add("b", name, {{"aria-hidden", "true"}});
             WriteMenuRows(view, html, menu, key, name, place);
         }
         html.Close();
@@ -93,11 +93,12 @@ void WritePlaybackButtons(const View& view, HtmlWriter& html) {
     };
     html.Open("div", {{"class", "menu"}});
     // A lesson's page has its own button for this.
-    if (!view.InLesson()) button(Action::kPlay, view.app_state.playing ? _("Pause") : _("Play"));
+    if (!view.InLessonOrSlide())
+        button(Action::kPlay, view.app_state.playing ? _("Pause") : _("Play"));
     for (const Action action :
          {Action::kStep, Action::kBack, Action::kSmallStep, Action::kSmallBack, Action::kUndo})
         button(action, SpecOf(action).title);
-    if (!view.InLesson()) button(Action::kRestart, SpecOf(Action::kRestart).title);
+    if (!view.InLessonOrSlide()) button(Action::kRestart, SpecOf(Action::kRestart).title);
     if (!view.ShowsPageText()) button(Action::kCaption, CaptionSwitchLabel(view.ui));
     html.Close();
 }
@@ -105,15 +106,15 @@ void WritePlaybackButtons(const View& view, HtmlWriter& html) {
 }  // namespace
 
 void WriteActions(const View& view, HtmlWriter& html) {
-    if (view.InLesson() && !view.AcceptsActions()) return;
+    if (view.InLessonOrSlide() && !view.AcceptsActions()) return;
     html.Add("h2", view.Say(_("Actions")));
-    if (!view.InLesson() || view.StudentHasControl()) {
+    if (!view.InLessonOrSlide() || view.StudentHasControl()) {
         WritePlaybackButtons(view, html);
     } else if (!html.Disclosure("side run", view.Say(_("Try something else in your own run")))) {
         return;
     }
     if (view.cluster.is_read_only()) return;
-    if (!view.InLesson()) {
+    if (!view.InLessonOrSlide()) {
         WriteActionBar(view, html);
         WriteClusterMenus(view, html);
     }

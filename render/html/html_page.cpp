@@ -47,11 +47,10 @@ bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
 }
 
 HtmlLayout LayoutOfPage(const View& view) {
-    const Screen screen = view.ui.screen;
+    const Screen screen = view.screen();
     if (screen == Screen::kStart) return HtmlLayout::kStart;
-    if (screen == Screen::kRun && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
-    if (screen == Screen::kRun)
-        return view.InLesson() && !view.OnSlide() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
+    if (screen == Screen::kRun && view.ShowsPresenterView()) return HtmlLayout::kDrawn;
+    if (screen == Screen::kRun) return view.InLesson() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
     // The other tools have pictures or a table that take the pointer and the keys.
     const bool has_only_forms = screen == Screen::kMockExam || screen == Screen::kRules ||
                                 screen == Screen::kScenarios || screen == Screen::kModelChecker;
@@ -59,14 +58,14 @@ HtmlLayout LayoutOfPage(const View& view) {
 }
 
 bool IsAdvancing(const View& view) {
-    return view.ui.screen == Screen::kRun &&
+    return view.screen() == Screen::kRun &&
            view.app_state.narration.state == Narration::State::kAnimating;
 }
 
 // Returns whether events happen that no page describes.
 bool ReportsEvents(const View& view) {
-    return view.ui.screen == Screen::kRun && !IsOwnRun(view) &&
-           (!view.InLesson() || view.StudentHasControl());
+    return view.screen() == Screen::kRun && !IsOwnRun(view) &&
+           (!view.InLessonOrSlide() || view.StudentHasControl());
 }
 
 // ---- Announcements ----
@@ -127,8 +126,8 @@ void AnnounceEvents(const View& view) {
 // ---- Screens that are drawn ----
 
 std::string PageTitle(const View& view) {
-    if (view.ui.screen == Screen::kStart) return view.Say(_("See how Raft works"));
-    if (view.ui.screen == Screen::kScenarios) return view.Say(_("Scenarios"));
+    if (view.screen() == Screen::kStart) return view.Say(_("See how Raft works"));
+    if (view.screen() == Screen::kScenarios) return view.Say(_("Scenarios"));
     const std::string title = TopBarTitle(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;
 }
@@ -140,10 +139,10 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
-    if (ui.screen != Screen::kRun) return;
+    if (view.screen() != Screen::kRun) return;
     if (IsJobActive(view)) return WriteJobDialog(view, html);
     const Narration& narration = view.app_state.narration;
-    if (!view.InLesson()) {
+    if (!view.InLessonOrSlide()) {
         for (const std::string& status : StatusTexts(view)) AddAnnounced(view, html, "p", status);
     }
     if (narration.is_shown()) return WriteNarration(view, html);
@@ -173,7 +172,7 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     constexpr float kIntervalSeconds = 0.5F;
     auto& state = view.ViewState<HtmlPageState>();
     state.seconds_since_text_view += ImGui::GetIO().DeltaTime;
-    const bool shows_run = view.ui.screen == Screen::kRun;
+    const bool shows_run = view.screen() == Screen::kRun;
     // Nobody can read a table that changes in every frame.
     const float fraction = view.app_state.scrubber.fraction;
     const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
@@ -204,7 +203,8 @@ std::string RootClasses(const View& view) {
 
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.settings.theme)) +
-           (IsPresenting(view.ui) ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
+           (IsPresenting(view.app_state.places) ? " presented" : "") +
+           (IsAdvancing(view) ? " busy" : "") +
            (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }
@@ -265,7 +265,7 @@ void WriteHtmlPage(const View& view) {
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);
     if (page.layout == HtmlLayout::kDrawn) WriteDrawnScreen(view, html);
     html.Markup(page.forms);
-    if (view.ui.screen == Screen::kRules) WriteRuleSheet(view, html);
+    if (view.screen() == Screen::kRules) WriteRuleSheet(view, html);
     if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
         view.ui.toast_text.clear();
     WriteToast(view, html);

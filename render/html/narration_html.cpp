@@ -204,12 +204,12 @@ std::string PageNumberText(const View& view) {
 void WriteNarration(const View& view, HtmlWriter& html) {
     const Narration& narration = view.app_state.narration;
     const PageContent content = PageContentOf(view);
-    if (view.InLesson()) WriteStatusRow(view, html);
+    if (view.InLessonOrSlide()) WriteStatusRow(view, html);
     html.Open("div", {{"class", "narration"}});
-    html.Add(
-        "h2",
-        narration.is_scene && view.InLesson() ? view.Say(_("Explanation")) : PageNumberText(view),
-        {{"class", "spoken"}, {"tabindex", "-1"}});
+    html.Add("h2",
+             narration.is_scene && view.InLessonOrSlide() ? view.Say(_("Explanation"))
+                                                          : PageNumberText(view),
+             {{"class", "spoken"}, {"tabindex", "-1"}});
     if (HtmlLayoutOf(view) == HtmlLayout::kLesson) WriteScrubber(view, html);
     html.Open("div", {{"class", "texts"}});
     std::vector<const raft::course::GlossaryEntry*> linked_terms;

@@ -163,7 +163,7 @@ void WriteServerTable(const View& view, HtmlWriter& html, const std::vector<Ring
     const bool has_progress =
         leader != nullptr && (IsRequestedPart(view, ScreenPart::kProgress) ||
                               (view.Shows(ScreenPart::kProgress) &&
-                               view.ui.picture.logs_show_progress && !view.InLesson()));
+                               view.ui.picture.logs_show_progress && !view.InLessonOrSlide()));
     std::vector<std::string> headings{view.Say(_("Server")), view.Say(_("Role"))};
     if (has_term) headings.emplace_back("currentTerm");
     if (has_timer) headings.emplace_back(view.Say(_("Election timer")));
@@ -316,7 +316,7 @@ std::vector<std::string> NetworkItems(const View& view, const std::vector<RingLa
                     {{"from", view.translator.Server(from)}, {"to", view.translator.Server(to)}}));
         }
         // On a page, a slow link is mere staging.
-        if (!view.InLesson() || view.app_state.narration.has_left_page())
+        if (!view.InLessonOrSlide() || view.app_state.narration.has_left_page())
             AppendPhrase(view, state, LinkNote(view, a, b));
         if (!state.empty()) items.push_back(Labeled(view, TargetName(view, link), state));
     }
@@ -511,7 +511,7 @@ void WritePicture(const View& view, HtmlWriter& html) {
     for (const raft::LocalizedText& point : narration.slide.bullet_points)
         html.AddItem(view.translator.Say(point));
     if (!narration.slide.bullet_points.empty()) return;
-    if (!view.InLesson() || view.StudentHasControl())
+    if (!view.InLessonOrSlide() || view.StudentHasControl())
         html.Add("p",
                  view.translator.Say(_("Time: {time}"), {{"time", TimeText(view.cluster.now())}}));
     html.Add("p", ModesText(view));

@@ -44,7 +44,7 @@ namespace {
 // ---- The top bar ----
 
 bool ShowsLesson(const View& view) {
-    return view.ui.screen == Screen::kRun && view.InLesson();
+    return view.screen() == Screen::kRun && view.InLessonOrSlide();
 }
 
 MsgId PlayLabel(const View& view) {
@@ -213,7 +213,7 @@ const ProtocolLabel& CurrentProtocolLabel(const View& view) {
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
     // In a lesson, they would give answers away.
-    const bool shows_run = view.ui.screen == Screen::kRun && !view.InLesson();
+    const bool shows_run = view.screen() == Screen::kRun && !view.InLessonOrSlide();
     if (shows_run) pills.push_back(SafetyPill(view));
     if (!view.app_state.script_error.empty() && shows_run) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
@@ -273,7 +273,7 @@ MsgId ToolTitle(Screen screen) {
 
 // Returns the tab to which the screen belongs.
 Action CurrentSection(const View& view) {
-    const Screen screen = view.ui.screen;
+    const Screen screen = view.screen();
     const RunKind kind = view.app_state.narration.kind;
     if (screen == Screen::kScenarios) return Action::kScenarios;
     if (screen != Screen::kRun) return IsCourseScreen(screen) ? Action::kCourse : Action::kTools;
@@ -334,11 +334,11 @@ TopBarContent TopBarContentOf(const View& view) {
     if (ShowsLesson(view)) {
         bar.page = narration.is_scene ? narration.lesson_page : narration.page;
         bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
-    } else if (ui.screen == Screen::kRun) {
+    } else if (view.screen() == Screen::kRun) {
         bar.buttons = {{"###present", kPresent, kMedium}, {"###share", kShare, kWide}};
     }
     bar.buttons.push_back(
-        {"###language", kLanguage, ui.screen == Screen::kStart ? kAny : kMedium, language});
+        {"###language", kLanguage, view.screen() == Screen::kStart ? kAny : kMedium, language});
     bar.buttons.push_back({"###menu", kMenu});
     return bar;
 }
@@ -368,11 +368,11 @@ class TopBar {
         view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
-        if (view_.ui.in_present_mode) {
-            if (view_.ui.screen == Screen::kRun) DrawPresenterControls(shows_navigation);
+        if (view_.place().in_present_mode) {
+            if (view_.screen() == Screen::kRun) DrawPresenterControls(shows_navigation);
         } else {
             DrawHome(view_.shows_controls &&
-                     (Has(BarWidth::kWide) || view_.ui.screen == Screen::kStart));
+                     (Has(BarWidth::kWide) || view_.screen() == Screen::kStart));
             for (const TopBarButton& tab : bar.tabs) DrawTab(tab);
             for (auto button = bar.buttons.rbegin(); button != bar.buttons.rend(); ++button) {
                 if (Has(button->needed_width)) DrawAtRight(*button);
@@ -413,7 +413,7 @@ class TopBar {
             if (last_clicked == action) Perform(view_, action);
         }
         TextStyle style = style_;
-        if (ImGui::IsItemHovered() || IsOn(view_.ui, action)) style.color = theme_.text;
+        if (ImGui::IsItemHovered() || IsOn(view_, action)) style.color = theme_.text;
         ActionTooltip(view_, action);
         if (current) {
             style.color = theme_.accent;
@@ -595,14 +595,14 @@ class TopBar {
 
     void DrawTitle(const std::string& title) {
         const float divider_x =
-            Left(view_.ui.in_present_mode ? 0 : theme_.spacing.medium).center().x;
+            Left(view_.place().in_present_mode ? 0 : theme_.spacing.medium).center().x;
         const Rect box = Left(right_ - left_);
         const float available = box.width() - 2 * theme_.spacing.small;
         if (title.empty() || available < theme_.spacing.huge) return;
         TextStyle style{theme_.text,
                         view_.shows_controls ? theme_.font_size.body : theme_.font_size.large,
                         FontKind::kSemiBold};
-        if (!view_.ui.in_present_mode) {
+        if (!view_.place().in_present_mode) {
             canvas_.Line({divider_x, box.min.y + theme_.spacing.medium},
                          {divider_x, box.max.y - theme_.spacing.medium},
                          {theme_.border, theme_.thin_stroke});
@@ -680,7 +680,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
         const ActionSpec& spec = SpecOf(action);
         const bool needs_run = spec.group < ActionGroup::kAppearance ||
                                (action == kShare && view.ui.recording_state != Recording::kOn);
-        return (needs_run && view.ui.screen != Screen::kRun) || !DisabledReason(view, spec).empty();
+        return (needs_run && view.screen() != Screen::kRun) || !DisabledReason(view, spec).empty();
     };
     for (TopMenuGroup& group : groups) std::erase_if(group.actions, is_useless);
     std::erase_if(groups, [](const TopMenuGroup& group) { return group.actions.empty(); });
@@ -822,7 +822,7 @@ class PlaybackRow {
 
     // Draws a borderless button. Clicking a disabled one shows the reason.
     void Link(const char* id, Action action, const Rect& box) {
-        const bool on = IsOn(view_.ui, action);
+        const bool on = IsOn(view_, action);
         // The first click of a double click may have closed a menu that lay over Start over.
         const bool is_slip = action == Action::kRestart && IsRepeatedClick();
         if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}) && !is_slip)
@@ -854,20 +854,21 @@ class PlaybackRow {
 
 std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
-    if (view.ui.screen != Screen::kRun) return view.Say(ToolTitle(view.ui.screen));
+    if (view.screen() != Screen::kRun) return view.Say(ToolTitle(view.screen()));
     if (view.ui.bare_layout && !view.ui.bare_layout->title.empty())
         return view.ui.bare_layout->title;
     if (!narration.slide.title.empty()) {
         std::string title = view.translator.Say(narration.slide.title);
         // Among the panels, nothing else says that this is a slide of a lecture.
-        if (view.ui.in_present_mode || view.ui.bare_layout || narration.kind != RunKind::kLecture ||
-            narration.has_left_page() || view.app_state.is_example)
+        if (view.place().in_present_mode || view.ui.bare_layout ||
+            narration.kind != RunKind::kLecture || narration.has_left_page() ||
+            view.app_state.is_example)
             return title;
         const auto number = raft::FormatText(
             _("Slide {n} of {all}"), {{"n", narration.page}, {"all", narration.page_count}});
         return number.In(view.ui.settings.language) + " · " + title;
     }
-    if (view.InLesson()) {
+    if (view.InLessonOrSlide()) {
         std::string title = view.translator.Say(view.app_state.title);
         if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);
         return NumberedTitle(narration.lesson_number, std::move(title));
@@ -896,11 +897,11 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
                  const std::function<void()>& write_extra) {
     TopBarContent bar = TopBarContentOf(view);
     // As in the drawn bar, a tool in Present mode has only its title and the way back.
-    if (view.ui.in_present_mode && bar.has_return_button && view.ui.screen != Screen::kRun) {
+    if (view.place().in_present_mode && bar.has_return_button && view.screen() != Screen::kRun) {
         bar.tabs.clear();
         bar.buttons.clear();
     }
-    if (!bar.tabs.empty() && !view.ui.in_present_mode &&
+    if (!bar.tabs.empty() && !view.place().in_present_mode &&
         html.Button("home", "",
                     {{"class", "home"}, {"aria-label", view.Say(_("Back to the course"))}}))
         Perform(view, Action::kCourse);
@@ -909,7 +910,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
         html.Button("return", view.Say(ReturnLabel(view)), {{"class", "primary"}}))
         PressReturnButton(view);
     // The start page has its heading below.
-    if (view.ui.screen != Screen::kStart)
+    if (view.screen() != Screen::kStart)
         html.Add("h1", heading, {{"tabindex", "-1"}, {"class", bar.title.empty() ? "spoken" : ""}});
     html.Open("div");
     if (bar.page_count > 0) {

@@ -128,7 +128,7 @@ bool TellsEvents(const View& view) {
     if (view.ui.bare_layout && view.ui.bare_layout->caption) return false;
     if (view.IsQuestionOpen() || narration.task_is_untouched || view.cluster.is_draw_only())
         return false;
-    if (view.InLesson() && !view.OnSlide()) {
+    if (view.InLesson()) {
         return view.StudentHasControl() && !SettingsOf(view).has_explicit_fields &&
                !IsPhoneWidth(WindowSize().x, view.theme.scale);
     }
@@ -310,8 +310,8 @@ void DrawCaptionParagraphs(const View& view, std::span<const CaptionParagraph> p
 float DetailLineFontSize(const View& view) {
     const FontSizes& sizes = view.theme.font_size;
     const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
-    if (view.figure_panel != nullptr || (view.InLesson() && is_phone)) return sizes.tiny;
-    return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
+    if (view.figure_panel != nullptr || (view.InLessonOrSlide() && is_phone)) return sizes.tiny;
+    return std::max(view.InLessonOrSlide() ? sizes.body : sizes.small, view.style.log_font_size);
 }
 
 // A step's text turns gray while the next step is being animated.
@@ -375,7 +375,7 @@ void DrawCaptionFooter(const View& view, const Rect& row) {
         canvas.Text({row.min.x, row.center().y}, ElapsedText(view), style);
     }
     // Hiding the caption is for a class, so outside Present mode only the menu offers it.
-    if (!view.shows_controls || (view.ui.caption_open && !view.ui.in_present_mode)) return;
+    if (!view.shows_controls || (view.ui.caption_open && !view.place().in_present_mode)) return;
     const char* const label = view.Say(CaptionSwitchLabel(view.ui));
     const Vec2 at{row.max.x - canvas.MeasureText(label, style).x, row.center().y};
     if (TextLink(view, "###caption-switch", label, at, {view.theme.accent, style.size, style.font})

@@ -151,7 +151,7 @@ struct MilestoneTexts {
 // Adds a line with a link to the lesson about `milestone`, if there is one and the user may leave.
 void DrawLessonLink(const View& view, const explain::Fact& milestone, float indent, float width) {
     if (raft::explain::LessonAbout(milestone).empty() || !view.shows_controls ||
-        view.ui.in_present_mode)
+        view.place().in_present_mode)
         return;
     const auto& scenarios = view.app_state.scenarios;
     const auto lesson =
@@ -351,7 +351,7 @@ void DrawEvents(const View& view, const Rect& rect) {
                                          _("{n} earlier events"));
     } else {
         const explain::BranchMilestones& branch = MilestonesOf(view);
-        const bool shows_future = view.shows_controls && !view.ui.in_present_mode &&
+        const bool shows_future = view.shows_controls && !view.place().in_present_mode &&
                                   !view.app_state.narration.has_unseen_future;
         const std::size_t past_count = branch.past().size();
         milestones = shows_future ? branch.all() : branch.past();

@@ -800,7 +800,7 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before) {
     const UiState& ui = view.ui;
     const Target& target = ui.picture.hovered_target;
     // Skip items that the pointer only passes over, and lessons, which have their own text.
-    if (ui.picture.cut_drag || target != hovered_before || view.InLesson()) return;
+    if (ui.picture.cut_drag || target != hovered_before || view.InLessonOrSlide()) return;
     if (const Server* server = ServerAt(view.cluster, target)) {
         DrawTooltip(view, TooltipFor(view, *server));
     } else if (const InFlightMessage* in_flight_message = FlightAt(view.cluster, target)) {

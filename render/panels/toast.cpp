@@ -25,7 +25,7 @@ void ExpireToast(const View& view) {
     // The run times a notice, and needs frames for that too.
     const Notice& notice = view.app_state.notice;
     const bool has_notice = notice.may_contain_path && !notice.is_outdated;
-    if (!view.ui.in_present_mode || (toast.empty() && !has_notice)) return;
+    if (!view.place().in_present_mode || (toast.empty() && !has_notice)) return;
     if (timer.seconds > kShownSeconds) toast.clear();
     view.ui.needs_another_frame = true;
 }
@@ -46,12 +46,12 @@ std::string ToastText(const View& view) {
     // It never shows a file path. The export dialog shows its own result.
     const Notice& notice = view.app_state.notice;
     const bool has_caption =
-        !view.InLesson() && !view.ShowsPageText() && view.ui.layout.caption.height() > 0;
+        !view.InLessonOrSlide() && !view.ShowsPageText() && view.ui.layout.caption.height() > 0;
     const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
                               !view.ui.IsOpen(Dialog::kExport) &&
                               (!has_caption || notice.may_contain_path);
     if (shows_notice) return view.translator.Say(notice.text);
-    return view.ui.screen == Screen::kRun ? view.translator.Say(view.app_state.file_mistake) : "";
+    return view.screen() == Screen::kRun ? view.translator.Say(view.app_state.file_mistake) : "";
 }
 
 void DrawToast(const View& view, const std::optional<Rect>& panel) {
@@ -68,7 +68,7 @@ void DrawToast(const View& view, const std::optional<Rect>& panel) {
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  area.width() - 4 * theme.spacing.large);
     // The only free place on a slide is the margin above its title, left of its controls.
-    const bool is_in_margin = view.OnSlide() && view.ui.screen == Screen::kRun;
+    const bool is_in_margin = view.OnSlide() && view.screen() == Screen::kRun;
     const float padding = style.size * (is_in_margin ? 0.12F : 0.5F);
     Vec2 half_size{0, style.size * static_cast<float>(lines.size()) / 2 + padding};
     for (const std::string_view line : lines)

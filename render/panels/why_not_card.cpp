@@ -104,7 +104,7 @@ void FollowWhyNot(const View& view) {
     // Discard a question that belongs to another run.
     if ((!state.initialized && !view.ui.is_screenshot) || state.narrated_goal != narrated_goal)
         view.ui.why_not_goal = narrated_goal;
-    if (view.InLesson()) view.ui.why_not_goal.reset();
+    if (view.InLessonOrSlide()) view.ui.why_not_goal.reset();
     state.initialized = true;
     state.narrated_goal = narrated_goal;
 }

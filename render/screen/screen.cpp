@@ -39,11 +39,11 @@ float ScaleThatFits(const UiState& ui, Vec2 window) {
 
 }  // namespace
 
-Theme ThemeFor(const UiState& ui, Vec2 window) {
+Theme ThemeFor(const UiState& ui, const Place& place, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
     const float presentation_scale =
         std::min(window.x / 960, window.y / 540) / MakeTheme(ui.settings.theme).scale;
-    const bool is_projected = ui.in_present_mode || IsEmbedded(ui);
+    const bool is_projected = place.in_present_mode || IsEmbedded(ui);
     const float scale = ScaleThatFits(ui, window);
     return ThemeWithin(window, ui.settings.theme,
                        is_projected ? std::max(scale, presentation_scale) : scale);
@@ -301,7 +301,7 @@ void LayOut(const View& view, Vec2 size) {
         .has_timeline_lanes = has_timeline_lanes,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
-    ui.layout = ui.in_present_mode
+    ui.layout = view.place().in_present_mode
                     ? LayOutPresentation(size, TopBarHeight(size, options.scale), options)
                     : LayOutScreen(size, options);
 }
@@ -481,13 +481,13 @@ DrawView ScreenFunctionOf(Screen screen) {
 void DrawCoveringScreen(const View& view, Vec2 size) {
     UiState& ui = view.ui;
     // A text field would take Escape as a request to revert its text.
-    if (ui.screen != Screen::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
+    if (view.screen() != Screen::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
         EscapePressed()) {
-        ui.CloseTop();
+        view.PostIntent(Return{});
         ui.needs_another_frame = true;
         return;
     }
-    const DrawView draw = ScreenFunctionOf(ui.screen);
+    const DrawView draw = ScreenFunctionOf(view.screen());
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return draw(view, {{}, size});
     const float bar_height = TopBarHeight(size, view.theme.scale);
     DrawTopBar(view, {{}, {size.x, bar_height}});
@@ -496,10 +496,17 @@ void DrawCoveringScreen(const View& view, Vec2 size) {
 
 void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
     DrawAnnotated(view, PictureTheme(view), [&] {
-        if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
-        if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
-        if (view.ui.bare_layout) return DrawBareLayout(WithoutControlsIfBare(view), size);
-        DrawPanels(view, layout);
+        switch (view.run_layout()) {
+            case RunLayout::kPanels:
+            case RunLayout::kPresent:
+                return DrawPanels(view, layout);
+            case RunLayout::kBare:
+                return DrawBareLayout(WithoutControlsIfBare(view), size);
+            case RunLayout::kLesson:
+                return DrawLesson(WithoutControlsIfBare(view), size);
+            case RunLayout::kSlide:
+                return DrawSlidePage(WithoutControlsIfBare(view), size);
+        }
     });
     DrawPageControls(view);
 }
@@ -507,7 +514,7 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
 // Returns the panel for the toast, if one that does not show the cluster has room for it.
 std::optional<Rect> ToastPanel(const View& view) {
     const UiState& ui = view.ui;
-    if (ui.screen != Screen::kRun || view.OnSlide() || ui.bare_layout) return std::nullopt;
+    if (view.screen() != Screen::kRun || view.OnSlide() || ui.bare_layout) return std::nullopt;
     if (view.InLesson()) {
         const auto layout = LayOutLargeText(view);
         return layout ? std::optional(layout->text) : std::nullopt;
@@ -537,14 +544,14 @@ std::vector<std::string> ServerNames(const AppState& app_state, Screen screen) {
 }
 
 // Notes the input device, and starts the frame of the keyboard focus.
-void BeginInput(UiState& ui) {
+void BeginInput(UiState& ui, Screen screen) {
     const ImGuiIO& io = ImGui::GetIO();
     if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
     if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
     // The palette and the context menu have their own use for Tab, and these screens for the
     // arrows.
-    const bool takes_arrows = ui.screen == Screen::kMockExam || ui.screen == Screen::kStateEditor ||
-                              ui.screen == Screen::kDiskEditor;
+    const bool takes_arrows = screen == Screen::kMockExam || screen == Screen::kStateEditor ||
+                              screen == Screen::kDiskEditor;
     ui.keyboard_focus.BeginFrame(
         ui.top_dialog() != Dialog::kPalette && !ui.picture.menu_popup_opened,
         !takes_arrows || !ui.dialogs.empty());
@@ -608,8 +615,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         DrawBlankScreen(ui);
         return intents;
     }
+    const Screen screen = app_state.places.back().screen;
     // A copy, because drawing may replace the history's cluster.
-    const std::vector<std::string> names = ServerNames(app_state, ui.screen);
+    const std::vector<std::string> names = ServerNames(app_state, screen);
     View context{ui_context,
                  app_state.history.cluster(),
                  app_state,
@@ -629,25 +637,23 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     }
     OpenRequestedDialog(context);
     FollowWhyNot(context);
-    if (IsCourseScreen(ui.screen) || (context.InLesson() && !context.OnSlide()))
-        ui.in_present_mode = false;
     // A page has no control that would show the caption again. An export has its own setting.
     if (context.ShowsPageText() && !ui.is_screenshot &&
         (!ui.bare_layout || ui.bare_layout->is_interactive))
         ui.caption_open = true;
     LayOut(context, size);
     const ScreenLayout layout = ui.layout;
-    BeginInput(ui);
+    BeginInput(ui, screen);
     context.UpdatePicture();  // It depends on the panels that are shown, and on the input device.
     BeginHtmlPage(context);
     context.recording_canvas = context.ViewState<HtmlPage>().still_picture;
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
-    if (ui.screen != Screen::kStart) ForgetStartPageSearch(context);
+    if (screen != Screen::kStart) ForgetStartPageSearch(context);
     // The start page's cluster has a menu of its own, which takes the keys even as it closes.
-    const bool is_in_demo_menu = ui.screen == Screen::kStart && ui.dialogs.empty() &&
+    const bool is_in_demo_menu = screen == Screen::kStart && ui.dialogs.empty() &&
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
-    const bool shows_run = ui.screen == Screen::kRun;
+    const bool shows_run = screen == Screen::kRun;
     shows_run ? DrawMenu(context) : DrawCoveringScreen(context, size);
     const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);

@@ -8,7 +8,7 @@
 namespace render::views {
 
 // Returns the theme for a window of this size. Present mode enlarges it for a distant audience.
-[[nodiscard]] Theme ThemeFor(const UiState& ui, Vec2 window);
+[[nodiscard]] Theme ThemeFor(const UiState& ui, const Place& place, Vec2 window);
 
 // Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
 // scrolling, tabs and open menus change `ui` directly; everything else, including

@@ -184,7 +184,8 @@ struct AppState {
     // What undo and redo would affect, as a sentence; empty if nothing.
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
-    std::optional<RunKind> origin_kind{};  // Of the run that `Return` leads to, if there is one.
+    PlaceStack places{Place{}};            // Of all open runs.
+    std::optional<RunKind> origin_kind{};  // Of the run below the one on screen, if there is one.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damaged_file_error = nullptr;

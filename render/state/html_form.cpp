@@ -429,7 +429,7 @@ void WriteFormDialog(const View& view, const FormDialog& dialog, bool is_new,
     form.has_close_button = dialog.style.kind != Kind::kQuestion;
     if (form.has_close_button &&
         html.Button("close", "×", {{"class", "close"}, {"aria-label", view.Say(_("Close"))}})) {
-        view.ui.CloseTop();
+        view.ui.CloseTopDialog();
         view.ui.needs_another_frame = true;
         return;
     }

@@ -20,6 +20,7 @@
 #include "raft/sim/types/command.h"
 #include "raft/sim/types/time.h"
 #include "render/state/export_options.h"
+#include "render/state/place.h"
 
 namespace raft::verify {
 class ExperimentRunner;
@@ -28,8 +29,6 @@ enum class TableOrigin : std::uint8_t;
 }  // namespace raft::verify
 
 namespace render::views {
-
-enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
 
 // ---- Pointer targets ----
 
@@ -150,8 +149,8 @@ struct ResizeCluster {
     bool operator==(const ResizeCluster&) const = default;
 };
 
-// Closes the run on screen, and shows the one from which it was opened. Does nothing if there is
-// none.
+// Closes the tool or else the run on screen, and shows the place from which it was opened. Does
+// nothing if there is none.
 struct Return {};
 
 // Shows a run from the list of recent work, as it was left.
@@ -237,7 +236,22 @@ struct CancelReconstruction {};
 using AnalysisIntent =
     std::variant<StartModelCheck, CancelModelCheck, StartReconstruction, CancelReconstruction>;
 
-// ---- Intents that change only `UiState` (render/state/ui_state.cpp) ----
+// ---- Intents that change only `UiState` and the place (render/state/ui_state.cpp) ----
+
+// See `OpenScreenIn`. Views post it with `View::Open`.
+struct OpenScreen {
+    Screen screen = Screen::kRun;
+
+    bool operator==(const OpenScreen&) const = default;
+};
+
+struct SetPresentMode {
+    bool is_on = false;
+
+    bool operator==(const SetPresentMode&) const = default;
+};
+
+struct ShowAllPanels {};  // See `Place::shows_all_panels`.
 
 struct Select {
     Target target{};          // `kNone` clears the selection.
@@ -316,9 +330,9 @@ struct ShowRules {
 
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, ShowLegend, PlaceServers,
-                              Explain, OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
-                              ReconstructCluster, ToggleTheme>;
+using UiIntent = std::variant<OpenScreen, SetPresentMode, ShowAllPanels, Select, AskWhy, ShowWhyNot,
+                              ShowBranches, ShowLegend, PlaceServers, Explain, OpenModelChecker,
+                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two screens (app/shell/dispatch.cpp) ----
 

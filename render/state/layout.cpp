@@ -176,7 +176,7 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
 }
 
 ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOptions& options) {
-    ScreenLayout out;
+    ScreenLayout out{.is_presentation = true};
     Rect remaining_area{{0, 0}, size};
     out.top_bar = CutTop(remaining_area, heading_height);
     if (options.action_bar_height)

@@ -75,6 +75,7 @@ struct ScreenLayout {
     Rect playback_bar{};
     Rect timeline{};  // Only in Present mode, which has no playback bar, and only with lanes.
     bool is_compact = false;  // There is no room for both logs and dock, so the logs are a tab.
+    bool is_presentation = false;  // It is from `LayOutPresentation`.
 };
 
 // Lays out a window of `size`. If the stage would be less than a third of the height, omits the

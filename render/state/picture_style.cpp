@@ -34,7 +34,7 @@ bool HasPart(const View& view, ScreenPart part) {
     if (part == kCommit && view.app_state.narration.asks_about_commit) return is_requested;
     if (part == kCommitted) return view.figure_panel != nullptr && !view.figure_panel->is_slide;
     if (part == kSessions) return is_requested;
-    return is_requested || !parts || !view.InLesson();
+    return is_requested || !parts || !view.InLessonOrSlide();
 }
 
 // A script's own groups take the place of the areas.
@@ -75,7 +75,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     // Where the logs are a tab, the cluster must not change with the tab.
     const bool has_logs_tab = ui.layout.is_compact && ui.side_panels_open && !ui.bare_layout;
     const bool has_logs =
-        ui.screen == Screen::kRun && (Shows(ui, ViewById("logs")) || has_logs_tab);
+        view.screen() == Screen::kRun && (Shows(ui, ViewById("logs")) || has_logs_tab);
     style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
     // A phone's logs have room for the tally of only one server, and only if all rows still fit.
     const auto counts = [](const raft::sim::Server& server) {
@@ -173,7 +173,7 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     style.has_large_entries = true;
     style.titled_log_area = {};
     style.shows_detail_links = false;
-    if (view.InLesson()) return;
+    if (view.InLessonOrSlide()) return;
     style.ring_font_min = style.ring_font_max =
         std::max(fonts.body, std::ceil(std::min(window.x, window.y) * 0.028F));
     style.keeps_ring_font = style.shows_bug_banner = true;
@@ -263,9 +263,9 @@ PictureStyle PictureStyleOf(const View& view) {
     const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
     PictureStyle style = SandboxStyle(view, is_phone);
     if (!view.shows_controls) AdaptToVideo(style);
-    if (view.InLesson()) AdaptToLesson(style, view, is_phone);
+    if (view.InLessonOrSlide()) AdaptToLesson(style, view, is_phone);
     style.is_for_newcomers = view.OnSlide();
-    if (view.ui.in_present_mode || view.ui.bare_layout) AdaptToProjector(style, view);
+    if (view.place().in_present_mode || view.ui.bare_layout) AdaptToProjector(style, view);
     if (view.figure_panel != nullptr) AdaptToFigure(style, view, *view.figure_panel);
     return style;
 }

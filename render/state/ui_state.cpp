@@ -1,4 +1,4 @@
-// Opens and closes screens and dialogs, and applies the intents that change only UI state.
+// Opens and closes dialogs, and applies the intents that change only UI state.
 #include "render/state/ui_state.h"
 
 #include <algorithm>
@@ -7,42 +7,6 @@
 #include "render/state/view_kinds.h"
 
 namespace render::views {
-
-void UiState::Open(Screen new_screen) {
-    dialogs.clear();
-    if (new_screen == screen) return;
-    const bool is_tool = new_screen != Screen::kRun && new_screen != Screen::kStart;
-    // A tool that is already open below this one is not opened twice.
-    const auto first_closed = std::ranges::find_if(origins, [&](const Origin& origin) {
-        return origin.run_id == run_id && (!is_tool || origin.screen == new_screen);
-    });
-    if (is_tool && first_closed == origins.end()) {
-        PushOrigin();
-    } else {
-        origins.erase(first_closed, origins.end());
-    }
-    screen = new_screen;
-}
-
-void UiState::PushOrigin() {
-    origins.push_back({run_id, screen, settings.theme, settings.stage_view, settings.dock_view,
-                       in_present_mode, shows_title_slide, shows_all_panels});
-}
-
-bool UiState::PopOrigin() {
-    if (origins.empty() || origins.back().run_id != run_id) return false;
-    const Origin& origin = origins.back();
-    screen = origin.screen;
-    // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
-    if (origin.in_present_mode) settings.theme = origin.theme;
-    settings.stage_view = origin.stage_view;
-    settings.dock_view = origin.dock_view;
-    in_present_mode = origin.in_present_mode;
-    shows_title_slide = origin.shows_title_slide;
-    shows_all_panels = origin.shows_all_panels;
-    origins.pop_back();
-    return true;
-}
 
 void UiState::Open(Dialog dialog) {
     Close(dialog);
@@ -53,13 +17,9 @@ void UiState::Close(Dialog dialog) {
     std::erase(dialogs, dialog);
 }
 
-bool UiState::CloseTop() {
-    if (!dialogs.empty()) {
-        dialogs.pop_back();
-        return true;
-    }
-    if (screen == Screen::kRun) return false;
-    if (!PopOrigin()) screen = Screen::kRun;
+bool UiState::CloseTopDialog() {
+    if (dialogs.empty()) return false;
+    dialogs.pop_back();
     return true;
 }
 
@@ -73,7 +33,7 @@ std::optional<Dialog> UiState::top_dialog() const {
 
 ViewKind UpperSideView(const UiState& ui) {
     // Present mode has no tabs, so the rules take the place of the logs.
-    if (ui.in_present_mode && ui.settings.dock_view == ViewById("rules") &&
+    if (ui.layout.is_presentation && ui.settings.dock_view == ViewById("rules") &&
         ui.settings.stage_view == ViewById("ring") && !ui.layout.is_compact)
         return ui.settings.dock_view;
     return ui.settings.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
@@ -107,7 +67,16 @@ void Ask(UiState& ui, std::uint64_t event) {
 
 struct UiIntentHandler {
     UiState& ui;
+    PlaceStack& places;
 
+    void OpenTool(Screen tool) const {
+        ui.dialogs.clear();
+        OpenScreenIn(places, tool);
+    }
+
+    void operator()(OpenScreen open) const { OpenScreenIn(places, open.screen); }
+    void operator()(SetPresentMode set) const { places.back().in_present_mode = set.is_on; }
+    void operator()(ShowAllPanels /*intent*/) const { places.back().shows_all_panels = true; }
     void operator()(const Select& select) const {
         ui.picture.selected_target = select.target;
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
@@ -124,7 +93,7 @@ struct UiIntentHandler {
     }
     void operator()(const ShowWhyNot& show) const {
         ui.why_not_goal = show.goal;
-        if (show.goal) ui.in_present_mode = false;
+        if (show.goal) places.back().in_present_mode = false;
     }
     void operator()(ShowLegend /*intent*/) const { ui.Open(Dialog::kLegend); }
     void operator()(const PlaceServers& place) const {
@@ -136,24 +105,24 @@ struct UiIntentHandler {
         ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
-        ui.Open(Screen::kModelChecker);
+        OpenTool(Screen::kModelChecker);
         ui.model_checker_query = open.query_text;
     }
     void operator()(ReconstructCluster /*intent*/) const {
-        ui.Open(Screen::kStateEditor);
+        OpenTool(Screen::kStateEditor);
         ui.reconstructs_cluster = true;
     }
     void operator()(const ShowExperiment& show) const {
         ui.experiment_arguments = show.arguments;
-        ui.Open(Screen::kExperiments);
+        OpenTool(Screen::kExperiments);
     }
     void operator()(const ShowRules& show) const {
         ui.changed_rules = show.changed_rules;
-        ui.Open(Screen::kRules);
+        OpenTool(Screen::kRules);
     }
     void operator()(const EditDisk& edit) const {
         ui.edited_disk_slot = edit.server_slot;
-        ui.Open(Screen::kDiskEditor);
+        OpenTool(Screen::kDiskEditor);
     }
     void operator()(ToggleTheme /*intent*/) const {
         ui.settings.theme = static_cast<ThemeKind>((static_cast<int>(ui.settings.theme) + 1) % 3);
@@ -162,8 +131,8 @@ struct UiIntentHandler {
 
 }  // namespace
 
-void ApplyToUiState(UiState& ui, const UiIntent& intent) {
-    std::visit(UiIntentHandler{ui}, intent);
+void ApplyToUiState(UiState& ui, PlaceStack& places, const UiIntent& intent) {
+    std::visit(UiIntentHandler{ui, places}, intent);
 }
 
 std::optional<ViewKind> FindViewById(std::string_view id) {

@@ -1,4 +1,5 @@
-// UI state: theme, panels, screen and dialogs, selection and partly typed text.
+// UI state: the settings, the open dialogs, the selection and partly typed text. Where the user is
+// is not part of it; see place.h.
 // Views change hover, menus and scrolling directly; selection,
 // theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
@@ -19,32 +20,14 @@
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/state/picture_view.h"
+#include "render/state/place.h"
 #include "render/state/settings.h"
 #include "render/widgets/keyboard_focus.h"
 #include "render/widgets/theme.h"
 
 namespace render::views {
 
-// ---- Screens and dialogs ----
-
-// What fills the window. Every screen but `kRun` hides the run, whose time then stands still.
-enum class Screen : std::uint8_t {
-    kRun,  // The sandbox, a scenario or a lesson.
-    kStart,
-    kMockExam,
-    kRules,
-    kScenarios,
-    kModelChecker,
-    kExperiments,
-    kStateEditor,
-    kDiskEditor  // The state editor, showing the disks of the run's cluster.
-};
-
-// Returns whether `screen` is the start page or the mock exam, which have nothing to do with the
-// run.
-[[nodiscard]] constexpr bool IsCourseScreen(Screen screen) {
-    return screen == Screen::kStart || screen == Screen::kMockExam;
-}
+// ---- Dialogs ----
 
 // A window or menu above the screen. The dialogs of a running job and of a damaged file are not
 // listed: they follow `AppState`, and cover all others.
@@ -93,19 +76,6 @@ struct Definition {
     Rect anchor{};
 };
 
-// What the window showed when a tool's screen or another run was opened on top of it.
-struct Origin {
-    std::size_t run_id = 0;
-    Screen screen = Screen::kRun;
-    // These are as in `UiState`.
-    ThemeKind theme{};
-    ViewKind stage_view{};
-    ViewKind dock_view{};
-    bool in_present_mode = false;
-    bool shows_title_slide = false;
-    bool shows_all_panels = false;
-};
-
 // A square of `width` by `width` modules, without a margin.
 struct QrCode {
     std::size_t width = 0;
@@ -131,19 +101,12 @@ constexpr float kTooltipSeconds = 8;
 
 // All state of the UI that lasts longer than a frame. The app owns it.
 struct UiState {
-    // Shows a screen, and closes all dialogs. A tool or the exam goes on top of the current screen,
-    // so that `CloseTop` returns there. The run and the start page close all tools.
-    void Open(Screen new_screen);
     // Puts `dialog` on top. If it is already open, it moves there.
     void Open(Dialog dialog);
     // Does nothing if `dialog` is not open.
     void Close(Dialog dialog);
-    // Closes the top dialog or, if there is none, the screen. Returns false if neither was open.
-    bool CloseTop();
-    // Adds what the window shows to `origins`.
-    void PushOrigin();
-    // Removes the last of `origins` and shows it again, if it has `run_id`. Returns whether it has.
-    bool PopOrigin();
+    // Returns false if no dialog is open.
+    bool CloseTopDialog();
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
 
@@ -151,9 +114,6 @@ struct UiState {
     Settings settings{};
     raft::course::StudentProgress progress{};
 
-    Screen screen = Screen::kRun;
-    std::size_t run_id = 0;         // Of the run on screen, or below the screen. Set by the app.
-    std::vector<Origin> origins{};  // Where Escape returns to, the nearest last.
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
     std::vector<Dialog> dialogs{};
     // An action asks for this dialog. `DrawScreen` fills in its fields and opens it.
@@ -174,23 +134,20 @@ struct UiState {
     std::size_t preferences_script_id = 0;
     std::size_t recorded_answer_count = 0;  // How many of this run's answers are processed.
 
-    float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
-    bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
+    float scale = 1;  // Overall scale, such as 2 on a HiDPI display. Set by the app.
     bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
     bool fullscreen = false;             // The requested state, which the app applies.
     bool can_swap_screens = false;       // A window fills one of several screens. Set by the app.
     bool swaps_screens = false;          // A request, which the app carries out and clears.
     float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
     raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
-    bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
     std::string palette_initial_text{};  // The text with which the palette opens.
     std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
 
-    bool shows_title_slide = false;  // It comes before the first page of a presented lecture.
-    bool is_screen_blank = false;    // The screen is black, and time stands still.
+    bool is_screen_blank = false;                 // The screen is black, and time stands still.
     Recording recording_state = Recording::kOff;  // Set by the app.
 
     ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
@@ -247,19 +204,14 @@ struct UiState {
     return count > 0 && (ui.allows_partial_positions || count >= server_count);
 }
 
-// Returns whether this is Present mode or a detour from it, such as a lesson.
-[[nodiscard]] inline bool IsPresenting(const UiState& ui) {
-    return ui.in_present_mode || std::ranges::any_of(ui.origins, &Origin::in_present_mode);
-}
-
 // Returns whether `ui` shows a link's bare view.
 [[nodiscard]] inline bool IsEmbedded(const UiState& ui) {
     return ui.bare_layout && ui.bare_layout->is_interactive;
 }
 // Returns whether the app should show the slide in a second window, and the presenter view in the
 // main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.
-[[nodiscard]] inline bool ShowsPresenterView(const UiState& ui) {
-    return ui.uses_presenter_view && IsPresenting(ui);
+[[nodiscard]] inline bool ShowsPresenterView(const UiState& ui, const PlaceStack& places) {
+    return ui.uses_presenter_view && IsPresenting(places);
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 // In Present mode, it is the rules if their tab is selected.
@@ -269,6 +221,7 @@ struct UiState {
 // Returns whether `view` is visible in the current layout.
 [[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
 
-void ApplyToUiState(UiState& ui, const UiIntent& intent);
+// `places` are those of the run on screen.
+void ApplyToUiState(UiState& ui, PlaceStack& places, const UiIntent& intent);
 
 }  // namespace render::views

@@ -30,6 +30,12 @@ void View::UpdatePicture() {
     style = PictureStyleOf(*this);
 }
 
+void View::Open(Screen next_screen) const {
+    ui.dialogs.clear();
+    if (next_screen != Screen::kRun || screen() != Screen::kRun)
+        PostIntent(OpenScreen{next_screen});
+}
+
 // In unscaled pixels.
 constexpr float kCloseButtonSide = 30;
 constexpr float kDialogButtonHeight = 34;
@@ -76,7 +82,7 @@ Rect BeginTitledDialog(const View& view, const char* id, std::string_view title,
         (IconButton(view, "###sheet-cross", Icon::kCross, {cross, cross + Vec2{side, side}},
                     {.borderless = true}) ||
          (clicked_outside && style.kind == Kind::kModal)))
-        view.ui.CloseTop();
+        view.ui.CloseTopDialog();
     content.min.y += title_height;
     return content;
 }
@@ -145,10 +151,9 @@ Rect AreaBesideCluster(const View& view) {
 
 MsgId ReturnLabel(const View& view) {
     const Narration& narration = view.app_state.narration;
-    const bool leaves_run = view.ui.screen == Screen::kRun;
-    const std::vector<Origin>& origins = view.ui.origins;
-    switch (origins.empty() || (leaves_run && narration.has_left_page()) ? Screen::kRun
-                                                                         : origins.back().screen) {
+    const bool leaves_run = view.screen() == Screen::kRun;
+    const bool leads_to_run = view.origin() == nullptr || (leaves_run && narration.has_left_page());
+    switch (leads_to_run ? Screen::kRun : view.origin()->screen) {
         case Screen::kStart:
             return _("Back to the start page");
         case Screen::kMockExam:
@@ -185,7 +190,7 @@ MsgId ReturnLabel(const View& view) {
 
 bool NeedsReturnButton(const View& view) {
     const AppState& app_state = view.app_state;
-    const Screen screen = view.ui.screen;
+    const Screen screen = view.screen();
     if (!view.shows_controls || screen == Screen::kStart || screen == Screen::kScenarios)
         return false;
     return screen != Screen::kRun || (app_state.origin_kind && !app_state.narration.in_side_run &&
@@ -193,9 +198,8 @@ bool NeedsReturnButton(const View& view) {
 }
 
 void PressReturnButton(const View& view) {
-    if (view.ui.screen == Screen::kRun) return view.PostIntent(Return{});
-    view.ui.dialogs.clear();
-    view.ui.CloseTop();
+    if (view.screen() != Screen::kRun) view.ui.dialogs.clear();
+    view.PostIntent(Return{});
 }
 
 std::string NumberedTitle(std::string_view lesson_id, std::string title) {
@@ -210,17 +214,17 @@ Vec2 WindowSize() {
 
 bool UsesLargeText(const View& view) {
     return view.ui.settings.user_ui_scale > 1 && view.shows_controls && !view.ui.bare_layout &&
-           !view.ui.in_present_mode;
+           !view.place().in_present_mode;
 }
 
 bool NeedsLargeTextLayout(const View& view) {
     const Vec2 usual_size_min = Vec2{800, 560} * view.theme.scale;
-    return UsesLargeText(view) && view.InLesson() &&
+    return UsesLargeText(view) && view.InLessonOrSlide() &&
            (WindowSize().x < usual_size_min.x || WindowSize().y < usual_size_min.y);
 }
 
 float LessonMagnification(const View& view) {
-    if (!view.InLesson() || view.OnSlide() || !view.shows_controls) return 1;
+    if (!view.InLesson() || !view.shows_controls) return 1;
     const Vec2 window = WindowSize();
     const float window_scale = std::min(window.x / 1280, window.y / 720);
     return Clamp(window_scale * view.ui.settings.user_ui_scale / view.ui.scale, 1.0F, 1.25F);

@@ -33,21 +33,28 @@ struct View : PictureView {
 
     // Sets `style` and `subject`. Call it after changing what they follow from.
     void UpdatePicture();
-    // Returns whether a page with a slide title is being presented or exported. It is then drawn
-    // like a page of a lesson.
-    [[nodiscard]] bool OnSlide() const {
-        const Narration& narration = app_state.narration;
-        return !narration.slide.title.empty() && !HasLessonLayout(narration.kind) &&
-               (ui.in_present_mode || ui.bare_layout || figure_panel != nullptr);
+
+    [[nodiscard]] const Place& place() const { return app_state.places.back(); }
+    // Returns the place that `Return` leads to, or null.
+    [[nodiscard]] const Place* origin() const {
+        return app_state.places.size() > 1 ? &app_state.places.end()[-2] : nullptr;
     }
-    // Returns whether the lesson layout is shown instead of the panels.
-    [[nodiscard]] bool InLesson() const {
-        const Narration& narration = app_state.narration;
-        const bool shows_side_run = narration.has_left_page() && !ui.shows_all_panels;
-        if (OnSlide()) return true;
-        return HasLessonLayout(narration.kind) &&
-               (narration.state != Narration::State::kInactive || shows_side_run);
+    [[nodiscard]] Screen screen() const { return place().screen; }
+    // Closes all dialogs, and asks for `next_screen`. Post the intents for that screen afterwards.
+    void Open(Screen next_screen) const;
+    [[nodiscard]] bool ShowsPresenterView() const {
+        return views::ShowsPresenterView(ui, app_state.places);
     }
+
+    // Returns the layout of the run, even while another screen hides that.
+    [[nodiscard]] RunLayout run_layout() const {
+        return RunLayoutOf(place(), app_state.narration, ui.bare_layout || figure_panel != nullptr);
+    }
+    [[nodiscard]] bool OnSlide() const { return run_layout() == RunLayout::kSlide; }
+    [[nodiscard]] bool InLesson() const { return run_layout() == RunLayout::kLesson; }
+    // Returns whether a page, with its own picture and few controls, takes the place of the panels.
+    [[nodiscard]] bool InLessonOrSlide() const { return InLesson() || OnSlide(); }
+
     // Returns whether the student controls the cluster and its clock: in a task or a side run.
     [[nodiscard]] bool StudentHasControl() const {
         return app_state.narration.state == Narration::State::kTask ||
@@ -63,7 +70,7 @@ struct View : PictureView {
     // Returns whether the text of a page takes the place of the step's caption.
     [[nodiscard]] bool ShowsPageText() const {
         const Narration& narration = app_state.narration;
-        return narration.in_side_run ? InLesson() && !OnSlide() : narration.is_shown();
+        return narration.in_side_run ? InLesson() : narration.is_shown();
     }
     // Returns whether a lesson or a slide accepts an action on the cluster now.
     [[nodiscard]] bool AcceptsActions() const {

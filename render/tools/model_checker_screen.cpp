@@ -131,13 +131,13 @@ class ModelCheckerScreen {
     void AddCounterexampleButtons(const raft::verify::Counterexample& counterexample) {
         if (!counterexample.steps.empty() &&
             form_.Button(_("Replay the run"), {.is_primary = true})) {
+            view_.PostIntent(Return{});
             view_.PostIntent(
                 WatchRun{counterexample.AllCommands(raft::verify::Captions::kForPlayback),
                          /*from_current_state=*/true});
-            view_.ui.CloseTop();
         }
-        if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
-        view_.ui.Open(Screen::kRun);
+        if (view_.InLessonOrSlide() || !form_.Button(_("Apply in a new branch"))) return;
+        view_.Open(Screen::kRun);
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(PageRequest{PageRequest::Kind::kBeginSideRun});
         std::string branch_name = "found";

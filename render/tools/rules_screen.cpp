@@ -424,7 +424,7 @@ void UseRulesInSandbox(const View& view) {
     const std::size_t size = view.cluster.servers().size();
     const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
     if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
-        view.ui.Open(Screen::kRun);
+        view.Open(Screen::kRun);
         // The old ones go first, since a new one may be an alternative to them.
         for (const raft::Bug bug : old_bugs.List()) {
             if (!bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, false});
@@ -616,7 +616,7 @@ void DrawRulesScreen(const View& view, const Rect& area) {
 }
 
 bool ShowsLargeAnswer(UiState& ui) {
-    return ui.screen == Screen::kRules && ui.view_state.Of<RulesScreenState>().is_large;
+    return ui.view_state.Of<RulesScreenState>().is_large;
 }
 
 void CopyRulesScreenState(UiState& from, UiState& to) {

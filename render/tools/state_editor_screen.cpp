@@ -204,7 +204,7 @@ class StateEditorScreen {
         : view_(view),
           theme_(view.theme),
           state_(view.ViewState<EditorState>()),
-          edits_disks_(view.ui.screen == Screen::kDiskEditor),
+          edits_disks_(view.screen() == Screen::kDiskEditor),
           draft_(edits_disks_ ? state_.disk_draft : state_.cluster_draft),
           table_(draft_.table) {}
 
@@ -268,7 +268,7 @@ class StateEditorScreen {
         view_.ui.needs_another_frame = true;
     }
 
-    void Close() const { view_.ui.CloseTop(); }
+    void Close() const { view_.PostIntent(Return{}); }
 
     void Parse() {
         if (draft_.last_parsed_table == table_) return;
@@ -988,9 +988,9 @@ void OpenPendingTableExport(const View& view) {
 }
 
 void DrawStateEditor(const View& view, const Rect& area) {
-    if (view.ui.screen == Screen::kDiskEditor &&
+    if (view.screen() == Screen::kDiskEditor &&
         view.ui.edited_disk_slot >= view.cluster.servers().size())
-        return view.ui.Open(Screen::kRun);
+        return view.Open(Screen::kRun);
     StateEditorScreen(view).Draw(area);
 }
 

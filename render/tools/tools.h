@@ -19,7 +19,7 @@ void WriteRuleSheet(const View& view, HtmlWriter& html);
 // Opens the export dialog for a table that the state editor has just opened. Call it in each frame.
 void OpenPendingTableExport(const View& view);
 
-// Returns whether the screen of rules is open, and the answer fills it.
+// Returns whether the answer fills the screen of rules.
 [[nodiscard]] bool ShowsLargeAnswer(UiState& ui);
 // Makes the screen of rules of `to` show the same step and vote as that of `from`.
 void CopyRulesScreenState(UiState& from, UiState& to);

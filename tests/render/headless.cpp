@@ -20,10 +20,18 @@ namespace render::views {
 
 HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {}
 
-static void ApplyUiIntents(UiState& ui, const std::vector<Intent>& intents) {
-    for (const Intent& intent : intents) {
-        if (const auto* const change = std::get_if<UiIntent>(&intent)) ApplyToUiState(ui, *change);
-    }
+// Removes the intents that have only changed the screen.
+static void ApplyUiIntents(HeadlessScreen& screen, std::vector<Intent>& intents) {
+    std::erase_if(intents, [&](const Intent& intent) {
+        if (const auto* const change = std::get_if<UiIntent>(&intent)) screen.Apply(*change);
+        return intent.Is<OpenScreen>() ||
+               (intent.Is<Return>() && CloseScreenIn(screen.app_state.places));
+    });
+}
+
+void HeadlessScreen::Open(Screen screen) {
+    ui.dialogs.clear();
+    Apply(OpenScreen{screen});
 }
 
 void HeadlessScreen::Play(std::string_view script) {
@@ -53,7 +61,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::NewFrame();
     const Theme theme = MakeTheme(ui.settings.theme, ui.scale);
     ApplyStyle(theme);
-    analyses.Advance(ui);
+    analyses.Advance(ui, app_state.places);
     app_state.analyses = analyses.jobs();
     std::vector<Intent> intents = DrawScreen({theme, fonts}, app_state, ui);
     ImGui::Render();
@@ -64,7 +72,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
         return request != nullptr;
     });
     app_state.analyses = analyses.jobs();
-    ApplyUiIntents(ui, intents);
+    ApplyUiIntents(*this, intents);
     return intents;
 }
 
@@ -158,7 +166,7 @@ std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
         Perform(view, *row);
         all = view.intents;
     });
-    ApplyUiIntents(ui, all);
+    ApplyUiIntents(*this, all);
     Append(all, 2);
     return all;
 }

@@ -21,8 +21,8 @@ namespace render::views {
 // The smallest window that the desktop layout is designed for, in logical pixels.
 inline constexpr Vec2 kMinWindowSize{1024, 768};
 
-// Owns one ImGui context for its lifetime. Intents that change the UI state or start an analysis
-// are applied as in the application.
+// Owns one ImGui context for its lifetime. Intents that change the UI state or the screen, or start
+// an analysis are applied as in the application.
 class HeadlessScreen {
   public:
     explicit HeadlessScreen(Vec2 size = {1280, 720});
@@ -37,13 +37,19 @@ class HeadlessScreen {
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::core::Analyses analyses{};
 
+    [[nodiscard]] Place& place() { return app_state.places.back(); }
+    // Closes all dialogs, and opens `screen`.
+    void Open(Screen screen);
+    void Apply(const UiIntent& intent) { ApplyToUiState(ui, app_state.places, intent); }
+
     // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
     // the focus.
     void Play(std::string_view script);
     // Sets `step` and the focus as if the user had just taken a step of this size.
     void TellStep(raft::sim::StepSize size = raft::sim::StepSize::kRound);
 
-    // Draws one frame and returns the intents that it produced, except those for `analyses`.
+    // Draws one frame and returns the intents that it produced, except those for `analyses` and
+    // those that open or close a screen.
     std::vector<Intent> Frame();
 
     // Calls `draw` with a `View`, so that it can draw onto any canvas, such as a `RecordingCanvas`.

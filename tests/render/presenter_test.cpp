@@ -125,7 +125,7 @@ TEST_CASE("both sizes of step have buttons, also on a phone and in present mode"
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{360, 740}}) {
         HeadlessScreen screen(size);
         for (const bool is_presented : {false, true}) {
-            screen.ui.in_present_mode = is_presented;
+            screen.place().in_present_mode = is_presented;
             Frames(screen, 2);
             const Rect bar = is_presented ? screen.Layout().top_bar : screen.Layout().playback_bar;
             for (const auto& [id, intent] :
@@ -182,7 +182,7 @@ TEST_CASE("speed control: offers multiples of the pace and real time, and closes
 
 TEST_CASE("present mode: has the speed, Undo and a screenshot button") {
     HeadlessScreen screen;
-    screen.ui.in_present_mode = true;
+    screen.place().in_present_mode = true;
     screen.app_state.undo_text = raft::LocalizedText("S1 crashed.");
     Frames(screen, 2);
     const Rect bar = screen.ui.layout.top_bar;
@@ -203,7 +203,7 @@ TEST_CASE("a bare view scales like present mode, its keys work, and Escape leave
     screen.Frame();
     screen.ui.bare_layout = BareLayout{.is_interactive = true};
     Frames(screen, 2);
-    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
+    CHECK(ThemeFor(screen.ui, screen.place(), {1920, 1080}).scale == doctest::Approx(2));
     CHECK(screen.Press(ImGuiKey_RightArrow) == std::vector<Intent>{StepForward{}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
@@ -221,13 +221,13 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK(back == std::vector<Intent>{StepBack{}});
     ClickItem(screen, screen.Layout().top_bar, {"###present"});
     Frames(screen, 2);
-    REQUIRE(screen.ui.in_present_mode);
+    REQUIRE(screen.place().in_present_mode);
     const ScreenLayout layout = screen.Layout();
     CHECK(layout.logs.height() == layout.main_view.height());
     CHECK(layout.caption.width() == 1280);
     CHECK(layout.tabbed_panel.height() == 0);
     CHECK(layout.playback_bar.height() == 0);
-    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
+    CHECK(ThemeFor(screen.ui, screen.place(), {1920, 1080}).scale == doctest::Approx(2));
     CHECK_FALSE(screen.ui.needs_another_frame);
 
     for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_DownArrow, ImGuiKey_RightArrow})
@@ -242,7 +242,7 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
     screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.in_present_mode);
+    CHECK_FALSE(screen.place().in_present_mode);
 }
 
 TEST_CASE("speed control: Escape closes the menu and keeps the selection") {

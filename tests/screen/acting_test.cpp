@@ -288,7 +288,7 @@ TEST_CASE("acting: on a phone too, a side run can be opened in the sandbox") {
     window.Click(window.ServerCenter(1));
     window.Click("Isolate");
     window.Click("Sandbox");
-    CHECK(window.ui.shows_all_panels);
+    CHECK(window.workspace.place().shows_all_panels);
     window.Click("Backtothelesson");
     CHECK(Window::Sees("Quiet."));
 }
@@ -310,7 +310,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     Window window(std::string(kCluster) +
                   "slide \"Heartbeats\"\nshow ring\nnote S1 \"boss\"\nsay \"Quiet.\"\nrun 20ms\n"
                   "slide \"Later\"\nsay \"Done.\"\n");
-    REQUIRE(window.ui.in_present_mode);
+    REQUIRE(window.workspace.place().in_present_mode);
     const Vec2 corner{2, 2};
     window.driver.MoveTo(corner);
     window.Look();
@@ -333,7 +333,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.Press(ImGuiKey_Escape);
     window.driver.MoveTo(corner);
     window.Look();
-    CHECK(window.ui.in_present_mode);
+    CHECK(window.workspace.place().in_present_mode);
     CHECK(DigestOfFrame() == slide);
 
     // The same among the panels.

@@ -56,9 +56,9 @@ TEST_CASE("classroom: Escape does not leave full screen, and names the key that 
 
 TEST_CASE("classroom: Page Down on the start page starts the course") {
     Classroom room("leader-crash", 1);
-    room.ui.Open(views::Screen::kStart);
+    room.workspace.OpenScreen(views::Screen::kStart);
     room.Press(ImGuiKey_PageDown);
-    CHECK(room.ui.screen == views::Screen::kRun);
+    CHECK(room.workspace.place().screen == views::Screen::kRun);
     CHECK(room.workspace.saved_run().narration().lesson_number == "0");
     CHECK(room.workspace.saved_run().narration().page == 1);
 }
@@ -87,7 +87,7 @@ TEST_CASE("classroom: a remote's blank-screen key stops time, and the next key o
 
 TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     Classroom room("first-election", 0);
-    room.ui.in_present_mode = true;
+    room.workspace.place().in_present_mode = true;
     const TempDir folder;
     const std::string path = folder.At("zq.raft");
     const auto check = [&] {
@@ -141,7 +141,7 @@ TEST_CASE("classroom: the sandbox is as it was left for a lesson, with its Undo"
 TEST_CASE("classroom: a tool that was opened from a side run says that it returns there") {
     Classroom room("lecture-1", 20);
     room.Press(ImGuiKey_C);
-    room.ui.Open(views::Screen::kRules);
+    room.workspace.OpenScreen(views::Screen::kRules);
     room.Wait(3);
     CHECK(Reads("Back to your run"));
 }

@@ -26,14 +26,15 @@ struct ExperimentFixture {
         workspace.Narrate();
     }
     void Settle() {
-        for (int i = 0;
-             i < 3 || (ui.screen == views::Screen::kExperiments && ui.needs_another_frame); ++i) {
+        for (int i = 0; i < 3 || (workspace.place().screen == views::Screen::kExperiments &&
+                                  ui.needs_another_frame);
+             ++i) {
             REQUIRE(i < 500);
             driver.DrawFrame(0);
         }
     }
     void Open(const std::string& line) {
-        ApplyToUiState(ui, views::ShowExperiment{line});
+        ApplyToUiState(ui, workspace.run_places(), views::ShowExperiment{line});
         Settle();
     }
     void ReadUpToLink() {
@@ -60,12 +61,12 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     fixture.ReadUpToLink();
     const std::size_t page = fixture.workspace.run().narration().page;
     fixture.Click(ExperimentFixture::PlaceOf("Measurehowoften"));
-    CHECK(fixture.ui.screen == views::Screen::kExperiments);
+    CHECK(fixture.workspace.place().screen == views::Screen::kExperiments);
     CHECK(fixture.ui.experiment_arguments.starts_with("split-votes"));
     fixture.driver.Press(ImGuiKey_Space);
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
-    CHECK(fixture.ui.screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
     CHECK(fixture.workspace.run().narration().page == page);
 }
 
@@ -101,11 +102,12 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
     fixture.Click(ExperimentFixture::PlaceOf("Servers") + render::Vec2{4, 18});
     CHECK(fixture.ui.toast_text.starts_with("at least one server must be up"));
     views::UiState other;
+    fixture.workspace.OpenScreen(views::Screen::kRun);
     core::ApplyLinkAppearance(
         core::ParseLink(core::FormatLink({.experiment_arguments = fixture.ui.experiment_arguments}))
             .value(),
-        other);
-    CHECK(other.screen == views::Screen::kExperiments);
+        fixture.workspace, other);
+    CHECK(fixture.workspace.place().screen == views::Screen::kExperiments);
     CHECK(other.experiment_arguments == fixture.ui.experiment_arguments);
 }
 
@@ -113,14 +115,14 @@ TEST_CASE("experiment page: a click on a point opens that run, whose end leads b
     ExperimentFixture fixture;
     fixture.Open("commit-latency fsync 10ms latency 10ms runs 50");
     fixture.Click({85, 350});
-    REQUIRE(fixture.ui.screen == views::Screen::kRun);
+    REQUIRE(fixture.workspace.place().screen == views::Screen::kRun);
     fixture.ReadUpToLink();
     CHECK(fixture.workspace.run().narration().text.english().ends_with("50 ms."));
     CHECK(fixture.workspace.run().cluster().now() -
               fixture.workspace.run().cluster().requests().back().created_at ==
           50'000);
     fixture.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
-    CHECK(fixture.ui.screen == views::Screen::kExperiments);
+    CHECK(fixture.workspace.place().screen == views::Screen::kExperiments);
 }
 
 TEST_CASE("experiment page: no text overlaps, even on a phone") {

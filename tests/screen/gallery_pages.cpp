@@ -65,7 +65,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         return [kind](core::Workspace&, UiState& ui) { ui.Open(kind); };
     };
     add("start", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kStart); });
+        [](core::Workspace& workspace, UiState&) { workspace.OpenScreen(views::Screen::kStart); });
     add("palette", "first-election", dialog(views::Dialog::kPalette));
     add("actions", "first-election", dialog(views::Dialog::kMainMenu));
     add("open", "first-election", dialog(views::Dialog::kOpen));
@@ -73,8 +73,9 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("settings", "first-election", dialog(views::Dialog::kSettings));
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("legend", "leader-crash", dialog(views::Dialog::kLegend));
-    add("scenarios", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kScenarios); });
+    add("scenarios", "first-election", [](core::Workspace& workspace, UiState&) {
+        workspace.OpenScreen(views::Screen::kScenarios);
+    });
     add("branches", "leader-crash", [](core::Workspace& workspace, UiState& ui) {
         Do(workspace, "bookmark \"the crash\"");
         Do(workspace, "goto start");
@@ -97,7 +98,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("edit", "leader-crash", [](core::Workspace& workspace, UiState& ui) {
         Do(workspace, "pause S2");
         ui.picture.selected_target = {TargetKind::kServer, 1, 0};
-        ApplyToUiState(ui, views::EditDisk{1});
+        ApplyToUiState(ui, workspace.run_places(), views::EditDisk{1});
     });
 }
 
@@ -105,38 +106,40 @@ void AddTools(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, auto open) {
         pages.push_back({name, scenario, 0, open});
     };
-    add("experiments", "first-election", [](core::Workspace&, UiState& ui) {
-        ApplyToUiState(ui, views::ShowExperiment{"failover loss 0%,20% prevote on runs 20"});
+    add("experiments", "first-election", [](core::Workspace& workspace, UiState& ui) {
+        ApplyToUiState(ui, workspace.run_places(),
+                       views::ShowExperiment{"failover loss 0%,20% prevote on runs 20"});
     });
-    add("model-checker", "first-election", [](core::Workspace& workspace, UiState& ui) {
+    add("model-checker", "first-election", [](core::Workspace& workspace, UiState&) {
         for (const char* line : {"cluster 3", "timeout S1", "run 200ms", "put x 1", "run 200ms"})
             Do(workspace, line);
-        ui.Open(views::Screen::kModelChecker);
+        workspace.OpenScreen(views::Screen::kModelChecker);
     });
-    add("editor", "first-election",
-        [](core::Workspace&, UiState& ui) { ui.Open(views::Screen::kStateEditor); });
+    add("editor", "first-election", [](core::Workspace& workspace, UiState&) {
+        workspace.OpenScreen(views::Screen::kStateEditor);
+    });
     add("editor-unreachable", "first-election", [](core::Workspace& workspace, UiState& ui) {
         for (const char* line : {"cluster 3", "given S1 term 3 log [1 2]",
                                  "given S2 term 3 log [1 2]", "given S3 term 3 log [1 3]"})
             Do(workspace, line);
-        ApplyToUiState(ui, views::ReconstructCluster{});
+        ApplyToUiState(ui, workspace.run_places(), views::ReconstructCluster{});
     });
     // The editor opens with the state of a drawing.
-    add("editor-impossible", "first-election", [](core::Workspace& workspace, UiState& ui) {
+    add("editor-impossible", "first-election", [](core::Workspace& workspace, UiState&) {
         for (const char* line :
              {"cluster 3", "given S1 term 3 first 10 log [1:add 3:mov] role leader draw-only",
               "given S2 term 3 first 10 log [1:add _ 3] commit 10",
               "given S3 term 3 first 10 log [1:add 3 2]"})
             Do(workspace, line);
-        ui.Open(views::Screen::kStateEditor);
+        workspace.OpenScreen(views::Screen::kStateEditor);
     });
 }
 
 void AddRevision(std::vector<GalleryPage>& pages) {
     static const raft::course::MockExam kExam = raft::course::MakeMockExam(1, {});
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
-        pages.push_back({name, "first-election", 0, [=](core::Workspace&, UiState& ui) {
-                             ui.Open(views::Screen::kMockExam);
+        pages.push_back({name, "first-election", 0, [=](core::Workspace& workspace, UiState& ui) {
+                             workspace.OpenScreen(views::Screen::kMockExam);
                              ui.mock_exam = kExam;
                              for (auto& selection : ui.mock_exam.selected_choices)
                                  selection[0] = true;
@@ -202,9 +205,9 @@ void AddStage(std::vector<GalleryPage>& pages) {
         for (int i = 0; i < 50 && workspace.origin() != nullptr; ++i)
             workspace.Apply(views::PageRequest{});
     });
-    add("rules", "leader-crash", 0, [](core::Workspace&, UiState& ui) {
+    add("rules", "leader-crash", 0, [](core::Workspace& workspace, UiState& ui) {
         ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
-        ui.Open(views::Screen::kRules);
+        workspace.OpenScreen(views::Screen::kRules);
     });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
     add("unsaved", "bug-count-old-terms", 0, [](core::Workspace& workspace, UiState&) {
@@ -230,7 +233,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
         ui.picture.selected_target = {TargetKind::kServer, 1, 0};
     });
     add("present", "leader-crash", 0,
-        [](core::Workspace&, UiState& ui) { ui.in_present_mode = true; });
+        [](core::Workspace& workspace, UiState&) { workspace.place().in_present_mode = true; });
     add("tools", "leader-crash", 0,
         [](core::Workspace&, UiState& ui) { ui.Open(views::Dialog::kToolsMenu); });
     add("class-names", "leader-crash", 0,

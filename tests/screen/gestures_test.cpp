@@ -268,13 +268,13 @@ TEST_CASE("gestures: a double click acts once, except on Write") {
 TEST_CASE("gestures: a double click on Present does not reach the button that takes its place") {
     Sandbox box;
     box.Button("Crash");
-    box.ui.in_present_mode = true;
+    box.workspace.place().in_present_mode = true;
     box.Settle();
     const Vec2 undo = Sandbox::Find(box.ui.layout.top_bar, "Undo");
-    box.ui.in_present_mode = false;
+    box.workspace.place().in_present_mode = false;
     box.Settle();
     box.Click({undo.x, box.ui.layout.top_bar.center().y}, 2);
-    REQUIRE(box.ui.in_present_mode);
+    REQUIRE(box.workspace.place().in_present_mode);
     CHECK_FALSE(box.IsUp(0));
     box.Click(undo);
     CHECK(box.IsUp(0));

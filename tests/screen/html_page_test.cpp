@@ -108,7 +108,7 @@ TEST_CASE("HTML: every page has the top bar, and no dialog changes the page behi
     using views::Screen;
     for (const Screen page : {Screen::kRun, Screen::kStart, Screen::kMockExam}) {
         Reader reader("lesson-01-leader-election");
-        reader.ui.Open(page);
+        reader.workspace.OpenScreen(page);
         reader.Settle();
         const auto before = reader.page().parts;
         for (const char* const label : {">Course<", ">Sandbox<", ">Tools<", ">Menu<"})
@@ -131,8 +131,8 @@ TEST_CASE("HTML: the text view counts the writes of random faults") {
 
 TEST_CASE("HTML: what is opened from Present mode is enlarged, and a tool has no navigation") {
     Reader reader = Sandbox("cluster 3\n");
-    reader.ui.in_present_mode = true;
-    reader.ui.Open(views::Screen::kRules);
+    reader.workspace.place().in_present_mode = true;
+    reader.workspace.OpenScreen(views::Screen::kRules);
     reader.Settle();
     CHECK_FALSE(Has(reader.page().parts[HtmlPage::kHeader], ">Course<"));
     reader.Operate("return");
@@ -165,7 +165,7 @@ TEST_CASE("HTML: the palette completes a command, and takes a write as the scree
 
 TEST_CASE("HTML: the start page keeps its look under a menu, and its search leads to the rules") {
     Reader reader("first-election");
-    reader.ui.Open(views::Screen::kStart);
+    reader.workspace.OpenScreen(views::Screen::kStart);
     reader.Settle();
     for (const char* const menu : {"Tools", "Menu"}) {
         reader.Press(menu);
@@ -176,7 +176,7 @@ TEST_CASE("HTML: the start page keeps its look under a menu, and its search lead
     reader.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     reader.Press("Search", "cheat sheet");
     reader.Press("Change a rule");
-    REQUIRE(reader.ui.screen == views::Screen::kRules);
+    REQUIRE(reader.workspace.place().screen == views::Screen::kRules);
     CHECK(reader.ui.changed_rules.empty());
     reader.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     reader.Settle();
@@ -438,7 +438,7 @@ TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
 
 TEST_CASE("HTML: an exam has a table, and its score lists the topics to review") {
     Reader reader("first-election");
-    reader.ui.Open(views::Screen::kMockExam);
+    reader.workspace.OpenScreen(views::Screen::kMockExam);
     reader.Settle();
     CHECK(reader.page().layout == views::HtmlLayout::kPage);
     CHECK(Has(reader.content(), "[1\u00a01\u00a03] stands for"));
@@ -459,20 +459,20 @@ TEST_CASE("HTML: every page has a title, a way back or a tab, and controls of it
          {kMockExam, kRules, kScenarios, kModelChecker, kExperiments, kStateEditor}) {
         CAPTURE(static_cast<int>(page));
         Reader reader = Sandbox("cluster 3\nrun 10ms\n");
-        reader.ui.Open(page);
+        reader.workspace.OpenScreen(page);
         reader.Settle();
         const std::string html = reader.page().parts[HtmlPage::kHeader] + reader.content();
         CHECK(Has(html, "<h1"));
         CHECK(Has(html.substr(html.find("class=\"form ")), "<button"));
         reader.Press(page == kScenarios ? "Sandbox" : "Back to the s");
-        CHECK(reader.ui.screen == kRun);
+        CHECK(reader.workspace.place().screen == kRun);
     }
 }
 
 TEST_CASE("HTML: Present mode has no logo, and so no link in its place") {
     Reader reader = Sandbox("cluster 3\n");
     for (const bool is_presented : {false, true}) {
-        reader.ui.in_present_mode = is_presented;
+        reader.workspace.place().in_present_mode = is_presented;
         reader.Settle();
         CHECK(Has(reader.page().parts[HtmlPage::kHeader], "\"home\"") != is_presented);
     }

@@ -79,7 +79,7 @@ TEST_CASE("input order: text typed after choosing Edit goes to the editor") {
     fixture.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
     fixture.driver.Type("r");  // As a shortcut, it would restart S1.
     CHECK(fixture.Done() == "crash S1\n");
-    CHECK(fixture.ui.screen == views::Screen::kDiskEditor);
+    CHECK(fixture.workspace.place().screen == views::Screen::kDiskEditor);
 }
 
 TEST_CASE("input order: a key acts on the server that the key before it has selected") {
@@ -98,7 +98,7 @@ TEST_CASE("input order: keys after Escape are shortcuts again") {
 
 TEST_CASE("input order: text typed after a click goes to the clicked field") {
     InputFixture fixture;
-    fixture.ui.Open(views::Screen::kStart);
+    fixture.workspace.OpenScreen(views::Screen::kStart);
     fixture.Settle();
     fixture.driver.Click(FindFrameText("Search:").value());
     fixture.driver.Type("figure-8-committed\n");

@@ -303,14 +303,14 @@ TEST_CASE("keyboard and touch: from the start page to a lesson, and back from th
     for (const Device device : {Device::kKeys, Device::kTouch}) {
         Student student(device, "lesson-04-log-replication");
         student.Use("###home");
-        REQUIRE(student.ui.screen == views::Screen::kStart);
+        REQUIRE(student.workspace.place().screen == views::Screen::kStart);
         student.Use("###lesson");
-        CHECK(student.ui.screen == views::Screen::kRun);
+        CHECK(student.workspace.place().screen == views::Screen::kRun);
         CHECK(student.now().page == 1);
-        student.ui.Open(views::Screen::kMockExam);
+        student.workspace.OpenScreen(views::Screen::kMockExam);
         student.Look();
         student.Use("###return");
-        CHECK_FALSE(student.ui.screen == views::Screen::kMockExam);
+        CHECK_FALSE(student.workspace.place().screen == views::Screen::kMockExam);
     }
 }
 
@@ -392,8 +392,8 @@ TEST_CASE("touch: a tap shows no tooltip, and that of a mouse fits a narrow wind
 
 TEST_CASE("touch: a lecture on a phone has Previous") {
     Student student(Device::kTouch, "lecture-1");
-    student.ui.in_present_mode = true;
-    student.ui.shows_title_slide = false;
+    student.workspace.place().in_present_mode = true;
+    student.workspace.place().shows_title_slide = false;
     student.workspace.run().GoToPage(2);
     student.Look();
     student.Tap({5, 40});

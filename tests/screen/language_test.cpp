@@ -147,7 +147,7 @@ TEST_CASE("language: class names replace all server names and role terms") {
         UiState ui;
         ui.settings.uses_classroom_names = true;
         // The timeline and the inspector show commands, with their usual server names.
-        ui.in_present_mode = true;
+        workspace.place().in_present_mode = true;
         for (const std::string& word : LatinWords(VisibleText(screen, workspace, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }

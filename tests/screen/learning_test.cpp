@@ -223,7 +223,7 @@ TEST_CASE("learning: Play lets time pass on a scenario's first and last page") {
 
 TEST_CASE("learning: the next exercise keeps the way back to the exam") {
     Student student("replication");
-    student.ui.Open(views::Screen::kMockExam);
+    student.workspace.OpenScreen(views::Screen::kMockExam);
     for (const bool is_first : {true, false}) {
         student.workspace.Apply(views::OpenScenario{
             .path = is_first ? "practice:is-it-done:1:1" : "practice:is-it-done:2:1",
@@ -283,8 +283,8 @@ TEST_CASE("learning: on a phone, a slide's choice takes a tap, and Exit leaves t
                              "right\nchoice \"All\" wrong\nsay \"So.\"\n"),
                     kSmallPhone);
     student.workspace.Apply(views::GoToSlide{1});
-    student.ui.shows_title_slide = false;
-    student.ui.in_present_mode = true;
+    student.workspace.place().shows_title_slide = false;
+    student.workspace.place().in_present_mode = true;
     student.Wait(2);
     student.Click("Nobody");
     CHECK(student.now().choices.at(0).is_correct);
@@ -293,14 +293,14 @@ TEST_CASE("learning: on a phone, a slide's choice takes a tap, and Exit leaves t
     student.ui.is_touch_input = true;
     student.Wait(1);
     student.Click("Exit");
-    CHECK(student.ui.screen == views::Screen::kStart);
+    CHECK(student.workspace.place().screen == views::Screen::kStart);
 }
 
 TEST_CASE("learning: a tap does not reveal a slide's answer of several choices") {
     Student student("lecture-2");
     student.workspace.Apply(views::GoToSlide{4});
-    student.ui.shows_title_slide = false;
-    student.ui.in_present_mode = true;
+    student.workspace.place().shows_title_slide = false;
+    student.workspace.place().in_present_mode = true;
     student.Wait(2);
     student.Click("B");
     CHECK(student.ui.toast_text.starts_with("A slide records no choices"));
@@ -412,15 +412,15 @@ TEST_CASE("learning: two runs are compared with the rows of the ordinary logs") 
 
 TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     Student student("lesson-00-why-consensus");
-    student.ui.Open(views::Screen::kStart);
+    student.workspace.OpenScreen(views::Screen::kStart);
     student.Wait(0);
     CHECK(Student::Sees("Start the course"));
-    student.ui.Open(views::Screen::kRun);
+    student.workspace.OpenScreen(views::Screen::kRun);
     while (student.now().state != State::kEnded) {
         student.workspace.Apply(views::PageRequest{});
         student.Wait(0);
     }
-    student.ui.Open(views::Screen::kStart);
+    student.workspace.OpenScreen(views::Screen::kStart);
     student.Wait(0);
     student.driver.Press(ImGuiKey_Enter);
     student.Wait(1);
@@ -429,7 +429,7 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
 
 TEST_CASE("learning: on a phone, the start page's tour ends with the write in all five logs") {
     Student student("lesson-01-leader-election", {390, 844});
-    student.ui.Open(views::Screen::kStart);
+    student.workspace.OpenScreen(views::Screen::kStart);
     student.Wait(170);
     REQUIRE(Student::Sees("The write has survived the crash."));
     CHECK(Student::Count("x=1") == 5 + 1);  // The caption names it too.
@@ -438,14 +438,14 @@ TEST_CASE("learning: on a phone, the start page's tour ends with the write in al
 
 TEST_CASE("learning: the start page's cluster has menus, which act on it and not on the lesson") {
     Student student("lesson-01-leader-election");
-    student.ui.Open(views::Screen::kStart);
+    student.workspace.OpenScreen(views::Screen::kStart);
     student.Wait(0);
     student.Click("S1");
     const auto& demo = student.ui.view_state.Of<std::shared_ptr<core::DemoCluster>>();
     CHECK(demo->workspace().run().cluster().server(raft::NodeId{1}).up());
     student.driver.Press(ImGuiKey_Escape);
     student.Wait(0);
-    CHECK(student.ui.screen == views::Screen::kStart);
+    CHECK(student.workspace.place().screen == views::Screen::kStart);
     CHECK_FALSE(Student::Sees("Isolate"));
     student.Click("S1");
     student.Click("Crash");
@@ -650,7 +650,7 @@ TEST_CASE("learning: a side run keeps the lesson's plain layout; panels appear o
     CHECK(Student::Sees("Events"));
     student.driver.Click({24, 24});
     student.Wait(0);
-    CHECK(student.ui.screen == views::Screen::kStart);
+    CHECK(student.workspace.place().screen == views::Screen::kStart);
 }
 
 }  // namespace app::learning_test

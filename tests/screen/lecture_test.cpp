@@ -74,7 +74,7 @@ struct Talk {
     }
     // The number of the slide on screen; 0 for the title slide.
     [[nodiscard]] std::size_t number() const {
-        return ui.shows_title_slide ? 0 : workspace.saved_run().narration().page;
+        return workspace.place().shows_title_slide ? 0 : workspace.saved_run().narration().page;
     }
     [[nodiscard]] std::vector<views::HitArea> HitAreas(TargetKind kind) {
         std::vector<views::HitArea> areas =
@@ -122,7 +122,7 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
         }
         const Lines printed = PlacedWords();
         if (number > 0) workspace.run().GoToPage(number);
-        if (number > 0) ui.shows_title_slide = false;
+        if (number > 0) workspace.place().shows_title_slide = false;
         for (int i = 0; i < 2; ++i) window.Frame(workspace, ui, 0.1F);
         CHECK(printed.size() > 1);
         Lines shown = PlacedWords();
@@ -159,7 +159,7 @@ TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' la
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
     workspace.Apply(views::GoToSlide{24});
-    ui.shows_title_slide = false;
+    workspace.place().shows_title_slide = false;
     workspace.Apply(views::RunCommandText{"crash S1"});
     for (int i = 0; i < 13; ++i) {
         workspace.Apply(views::PageRequest{});
@@ -197,7 +197,7 @@ TEST_CASE("lecture: the window shows each word of the exported slide in its plac
 
 TEST_CASE("lecture: it opens at its title slide, and a clicker stops at both ends") {
     Talk talk;
-    REQUIRE(talk.ui.in_present_mode);
+    REQUIRE(talk.workspace.place().in_present_mode);
     talk.Press(ImGuiKey_PageUp);
     CHECK((Shows("Votes") && !Shows("Quiet")));
     talk.Press(ImGuiKey_PageDown);
@@ -250,18 +250,18 @@ TEST_CASE("lecture: a clicker's start button never leaves the slide, but Esc twi
         talk.Press(ImGuiKey_F5);
         if (round == 0) talk.driver.PressWith(ImGuiKey_LeftShift, ImGuiKey_F5);
         talk.Press(ImGuiKey_Escape);
-        CHECK((talk.ui.in_present_mode && talk.number() == 2));
+        CHECK((talk.workspace.place().in_present_mode && talk.number() == 2));
     }
     CHECK(Shows("Escagain"));
     // The request expires, so that a much later Esc is a first one again.
     for (int i = 0; i < 5; ++i) talk.driver.DrawFrame(1000 * kMillisecond);
     CHECK_FALSE(Shows("Escagain"));
     talk.Press(ImGuiKey_Escape);
-    CHECK(talk.ui.in_present_mode);
+    CHECK(talk.workspace.place().in_present_mode);
     talk.Press(ImGuiKey_Escape);
-    CHECK_FALSE(talk.ui.in_present_mode);
+    CHECK_FALSE(talk.workspace.place().in_present_mode);
     talk.Press(ImGuiKey_F5);
-    CHECK((talk.ui.in_present_mode && talk.number() == 2));
+    CHECK((talk.workspace.place().in_present_mode && talk.number() == 2));
     talk.Press(ImGuiKey_Period);
     CHECK(talk.ui.is_screen_blank);
 }
@@ -273,7 +273,8 @@ TEST_CASE("lecture: F5 starts it again after it was read to its end outside Pres
     talk.Press(ImGuiKey_PageDown);
     REQUIRE(talk.workspace.saved_run().narration().page_count == 0);
     talk.Press(ImGuiKey_F5);
-    CHECK((talk.ui.in_present_mode && talk.workspace.saved_run().narration().page == 1));
+    CHECK((talk.workspace.place().in_present_mode &&
+           talk.workspace.saved_run().narration().page == 1));
 }
 
 TEST_CASE("lecture: choices have a letter and a line each, and the next press marks the answer") {
@@ -327,7 +328,7 @@ TEST_CASE("lecture: the links appear while the pointer is in use, and more at th
     CHECK(Shows("Export"));
     talk.driver.Click(FindFrameText("Exit").value());
     talk.Wait();
-    CHECK_FALSE(talk.ui.in_present_mode);
+    CHECK_FALSE(talk.workspace.place().in_present_mode);
 }
 
 TEST_CASE("lecture: on the way to a slide, messages move and servers stay") {

@@ -51,7 +51,7 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     // The window does not say that it has resumed a run, and its caption has another height.
     workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;
-    if (start) ui.Open(views::Screen::kStart);
+    if (start) workspace.OpenScreen(views::Screen::kStart);
     if (const auto tab = views::FindViewById(panel == "dock" ? "events" : panel))
         ui.settings.dock_view = *tab;
     ui.lists_events = panel == "events";

@@ -52,7 +52,8 @@ TEST_CASE("logs and cluster: in Present mode, entries have large text, and none 
             CAPTURE(size.y);
             CAPTURE(script);
             core::Workspace workspace = PlayedToEnd(script);
-            views::UiState ui{.in_present_mode = true};
+            views::UiState ui;
+            workspace.place().in_present_mode = true;
             InputDriver driver(workspace, ui, size);
             for (int i = 0; i < 3; ++i) driver.DrawFrame();
             float tallest = 0;
@@ -82,7 +83,8 @@ TEST_CASE("logs: at 1280x720, eight columns fit beside the states, and six in Pr
         std::string script = "cluster 5\ntimeout S1\nrun 100ms\n";
         for (int index = 1; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
         core::Workspace workspace = PlayedToEnd(script);
-        views::UiState ui{.settings = {.reduced_motion = true}, .in_present_mode = is_presented};
+        views::UiState ui{.settings = {.reduced_motion = true}};
+        workspace.place().in_present_mode = is_presented;
         InputDriver driver(workspace, ui, {1280, 720});
         for (int i = 0; i < 3; ++i) driver.DrawFrame();
         std::string text;
@@ -105,7 +107,7 @@ TEST_CASE("logs: no text overlaps or is cut off, for 3 to 9 servers and on a pho
                 InputDriver driver(workspace, ui, size);
                 for (int variant = 0; variant < 4; ++variant) {
                     ui.settings.language = static_cast<raft::Language>(variant % 2);
-                    ui.in_present_mode = variant >= 2;
+                    workspace.place().in_present_mode = variant >= 2;
                     for (int i = 0; i < 2; ++i) driver.DrawFrame();
                     CAPTURE(script);
                     CAPTURE(size.x);

@@ -16,7 +16,7 @@ namespace app::mock_exam_test {
 TEST_CASE("mock exam: it is scored after the last question, and leads to the weak topics") {
     core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui;
-    ui.Open(views::Screen::kMockExam);
+    workspace.OpenScreen(views::Screen::kMockExam);
     // Of the three topics outside the core lessons, it then has one.
     ui.progress.completed_ids = {"lesson-20-joint-consensus"};
     InputDriver driver{workspace, ui};
@@ -76,14 +76,14 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     driver.Click(FindFrameText("Openlesson").value());
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
     CHECK(workspace.run().script().lesson_number == exam.questions[kMistaken].lesson_number);
-    CHECK(ui.screen == views::Screen::kRun);
+    CHECK(workspace.place().screen == views::Screen::kRun);
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.
 }
 
 TEST_CASE("mock exam: the last question names those that were skipped") {
     core::Workspace workspace{core::LoadScript("first-election").value()};
     views::UiState ui;
-    ui.Open(views::Screen::kMockExam);
+    workspace.OpenScreen(views::Screen::kMockExam);
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
     raft::course::MockExam& exam = ui.mock_exam;

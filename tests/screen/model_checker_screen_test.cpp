@@ -25,8 +25,8 @@ struct ModelCheckerFixture {
         workspace.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 4 || ((ui.screen == views::Screen::kModelChecker ||
-                                   ui.screen == views::Screen::kRules) &&
+        for (int i = 0; i < 4 || ((workspace.place().screen == views::Screen::kModelChecker ||
+                                   workspace.place().screen == views::Screen::kRules) &&
                                   ui.needs_another_frame && i < 500);
              ++i)
             driver.DrawFrame(0);
@@ -50,7 +50,7 @@ TEST_CASE("model checker: a link about a bug leads to the page of rules, whose r
         workspace.Apply(views::PageRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
     fixture.Click("counterexample");
-    CHECK(fixture.ui.screen == views::Screen::kRules);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRules);
     fixture.Click("Playthisrun");
     std::string told;
     for (int i = 0; i < 40 && workspace.run().narration().is_scene; ++i) {
@@ -64,7 +64,7 @@ TEST_CASE("model checker: a link about a bug leads to the page of rules, whose r
 
 TEST_CASE("model checker: a clicked goal is searched from here, and replayed in a branch") {
     ModelCheckerFixture fixture("first-election");
-    fixture.ui.Open(views::Screen::kModelChecker);
+    fixture.workspace.OpenScreen(views::Screen::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("Applyinanewbranch");
     const raft::sim::History& history = fixture.workspace.run().history();
@@ -74,7 +74,7 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
 
 TEST_CASE("model checker: it opens with an answered example, and a bound changes the answer") {
     ModelCheckerFixture fixture("first-election");
-    fixture.ui.Open(views::Screen::kModelChecker);
+    fixture.workspace.OpenScreen(views::Screen::kModelChecker);
     fixture.Settle();
     CHECK(FindFrameText("Replaytherun"));
     CHECK(FindFrameText("Raftallowstwoleaders"));
@@ -90,7 +90,7 @@ TEST_CASE("model checker: it opens with an answered example, and a bound changes
 
 TEST_CASE("model checker: with a broken rule, two leaders are not said to be allowed") {
     ModelCheckerFixture fixture("bug-vote-for-all");
-    fixture.ui.Open(views::Screen::kModelChecker);
+    fixture.workspace.OpenScreen(views::Screen::kModelChecker);
     fixture.Settle();
     CHECK(FindFrameText("ResultYes"));
     CHECK_FALSE(FindFrameText("Raftallowstwoleaders"));
@@ -100,7 +100,7 @@ TEST_CASE("model checker: an answer names what the search leaves out") {
     ModelCheckerFixture fixture("first-election");
     fixture.workspace.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
     fixture.Settle();
-    fixture.ui.Open(views::Screen::kModelChecker);
+    fixture.workspace.OpenScreen(views::Screen::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("omitsthecommandsscheduledwith");
 }

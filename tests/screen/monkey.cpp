@@ -424,8 +424,8 @@ void Trial::ReadToEnd() {
 std::string Trial::InTheWay() const {
     const std::pair<bool, const char*> all[] = {
         {!ui_.dialogs.empty(), "a dialog"},
-        {ui_.screen != views::Screen::kRun, "a page"},
-        {ui_.in_present_mode, "present mode"},
+        {workspace_.place().screen != views::Screen::kRun, "a page"},
+        {workspace_.place().in_present_mode, "present mode"},
         {ui_.is_screen_blank, "the blank screen"},
         {ui_.pointer_zoom > 1, "the zoom"},
         {ui_.picture.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},

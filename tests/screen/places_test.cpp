@@ -79,7 +79,7 @@ class Program {
     }
     // Chooses the palette's first result for `words`.
     void Search(const std::string& words) {
-        views::ApplyToUiState(ui, views::Explain{words});
+        views::ApplyToUiState(ui, workspace->run_places(), views::Explain{words});
         Settle();
         Press(ImGuiKey_Enter);
     }
@@ -117,11 +117,12 @@ std::string ContentOf(const core::Run& run) {
     return text + ", " + std::to_string(raft::Fnv1a(StateOf(run.cluster())));
 }
 
-std::string LookOf(const views::UiState& ui) {
-    return "page " + std::to_string(static_cast<int>(ui.screen)) +
-           (ui.in_present_mode ? ", presented in theme " + std::string(NameOf(ui.settings.theme))
-                               : "") +
-           (ui.shows_title_slide ? ", title slide" : "");
+std::string LookOf(const Program& program) {
+    const views::Place& place = program.workspace->place();
+    const std::string theme(NameOf(program.ui.settings.theme));
+    return "screen " + std::to_string(static_cast<int>(place.screen)) +
+           (place.in_present_mode ? ", presented in theme " + theme : "") +
+           (place.shows_title_slide ? ", title slide" : "");
 }
 
 // Opens, acts and returns at random, and remembers what each return must show.
@@ -151,7 +152,8 @@ class Wanderer {
         const Place expected = origins_.back();
         origins_.pop_back();
         // Escape first leaves a Present mode that the origin did not have.
-        if (ui_.screen == Screen::kRun && ui_.in_present_mode && !expected.is_presented) {
+        if (program_.workspace->place().screen == Screen::kRun &&
+            program_.workspace->place().in_present_mode && !expected.is_presented) {
             for (int i = 0; i < 2; ++i) program_.Press(ImGuiKey_Escape);
         }
         program_.Press(ImGuiKey_Escape);
@@ -166,17 +168,18 @@ class Wanderer {
     struct Place {
         std::string text{};
         std::size_t run_id = 0;
-        Screen page{};
+        Screen screen{};
         bool is_presented = false;
     };
 
     [[nodiscard]] Place Here() {
-        return {ContentOf(program_.run()) + "; " + LookOf(ui_), program_.run().document().id(),
-                ui_.screen, ui_.in_present_mode};
+        return {ContentOf(program_.run()) + "; " + LookOf(program_), program_.run().document().id(),
+                program_.workspace->place().screen, program_.workspace->place().in_present_mode};
     }
     // Call after a step that may have opened something on top of `before`.
     void Follow(const Place& before) {
-        if (Here().run_id != before.run_id || ui_.screen != before.page) origins_.push_back(before);
+        if (Here().run_id != before.run_id || program_.workspace->place().screen != before.screen)
+            origins_.push_back(before);
     }
 
     void LookUp() {
@@ -192,9 +195,9 @@ class Wanderer {
 
     void OpenTool() {
         const Place before = Here();
-        if (ui_.screen == Screen::kRules) {
+        if (program_.workspace->place().screen == Screen::kRules) {
             program_.PlayCounterexample();
-        } else if (ui_.screen == Screen::kRun) {
+        } else if (program_.workspace->place().screen == Screen::kRun) {
             program_.Search(rng_.Below(3) > 0 ? "Change a rule" : "State editor");
         } else {
             return;
@@ -205,22 +208,24 @@ class Wanderer {
 
     void Act() {
         const raft::course::Narration page = program_.run().narration();
-        if (ui_.screen != Screen::kRun || page.state == State::kTask) return;
+        if (program_.workspace->place().screen != Screen::kRun || page.state == State::kTask)
+            return;
         const Place before = Here();
-        const std::string look = LookOf(ui_);
+        const std::string look = LookOf(program_);
         if (rng_.Below(6) == 0) {
-            views::ApplyToUiState(ui_, views::ToggleTheme{});
+            views::ApplyToUiState(ui_, program_.workspace->run_places(), views::ToggleTheme{});
+            program_.Settle();
         } else if (page.state == State::kQuestion && !page.choices.empty()) {
             program_.Do(views::GiveAnswer{rng_.Below(page.choices.size())});
         } else if (page.page < page.page_count && !page.in_side_run && rng_.Below(2) == 0) {
             program_.Do(views::PageRequest{});
-        } else if (!ui_.shows_title_slide) {
+        } else if (!program_.workspace->place().shows_title_slide) {
             program_.Do(views::RunCommandText{"put k " + std::to_string(rng_.Below(1000))});
         }
         // An action on a page begins a side run, and an answer may begin a scene.
         if (const core::Run* const origin = program_.workspace->origin();
             origin != nullptr && origin->document().id() == before.run_id)
-            origins_.push_back({ContentOf(*origin) + "; " + look, before.run_id, before.page,
+            origins_.push_back({ContentOf(*origin) + "; " + look, before.run_id, before.screen,
                                 before.is_presented});
     }
 
@@ -414,11 +419,11 @@ TEST_CASE("places: a lecture resumes as slides, and the palette exports those") 
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{5});
-    program.ui.in_present_mode = false;
-    program.ui.Open(Screen::kStart);
+    program.workspace->place().in_present_mode = false;
+    program.workspace->OpenScreen(Screen::kStart);
     program.Settle();
     program.Click("Resume");
-    CHECK(program.ui.in_present_mode);
+    CHECK(program.workspace->place().in_present_mode);
     program.Search("export");
     CHECK(program.ui.IsOpen(views::Dialog::kExport));
 }
@@ -456,7 +461,7 @@ TEST_CASE("places: the next lecture is no detour from the previous one") {
     program.Search("Raft, part 2");
     CHECK(program.run().script().path_or_id == "lecture-2");
     CHECK(program.workspace->origin() == nullptr);
-    CHECK(program.ui.in_present_mode);
+    CHECK(program.workspace->place().in_present_mode);
 }
 
 TEST_CASE("places: a lecture opens in the same way from the list and from the palette") {
@@ -475,7 +480,7 @@ TEST_CASE("places: a lecture opens in the same way from the list and from the pa
     CHECK(program.run().script().path_or_id == "lecture-1");
     CHECK(program.workspace->origin() == nullptr);
     program.Do(views::GoToSlide{10});
-    program.ui.in_present_mode = false;
+    program.workspace->place().in_present_mode = false;
     program.Settle();
     for (const std::string text : {"Slide10of", "normaloperation", "Hiddenonthisslide:S1,S2,S3,S4"})
         CHECK_MESSAGE(FindFrameText(text), text);
@@ -486,7 +491,7 @@ TEST_CASE("places: among the panels, a slide's view is legible in a narrow windo
     program.driver.emplace(*program.workspace, program.ui, render::Vec2{390, 800});
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{9});
-    program.ui.in_present_mode = false;
+    program.workspace->place().in_present_mode = false;
     program.Settle();
     const std::vector<DrawnWord> words = ReadFrameText().words;
     const auto label = std::ranges::find_if(
@@ -496,7 +501,7 @@ TEST_CASE("places: among the panels, a slide's view is legible in a narrow windo
     CHECK(label->box.height() > 8);
     for (const render::Vec2 size : {render::Vec2{390, 640}, render::Vec2{800, 400}}) {
         program.driver.emplace(*program.workspace, program.ui, size);
-        program.ui.in_present_mode = false;
+        program.workspace->place().in_present_mode = false;
         program.Settle();
         for (const std::string text : {"Slide9", "Candidate", "serverwithhigherterm"})
             CHECK_MESSAGE(FindFrameText(text), text);
@@ -506,28 +511,28 @@ TEST_CASE("places: among the panels, a slide's view is legible in a narrow windo
 TEST_CASE("places: Escape leaves the start page only for a run that the user has seen") {
     core::Workspace workspace(core::LoadScript("first-election").value());
     views::UiState ui;
-    ui.Open(Screen::kStart);
+    workspace.OpenScreen(Screen::kStart);
     InputDriver driver{workspace, ui};
     for (const Screen expected : {Screen::kStart, Screen::kRun}) {
-        ui.Open(Screen::kStart);
+        workspace.OpenScreen(Screen::kStart);
         driver.Press(ImGuiKey_Escape);
-        CHECK(ui.screen == expected);
-        ui.Open(Screen::kRun);
+        CHECK(workspace.place().screen == expected);
+        workspace.OpenScreen(Screen::kRun);
         driver.DrawFrame(0);
     }
 }
 
 TEST_CASE("places: the palette looks up the unchanged rules, above the current page") {
     Program program;
-    program.ui.Open(Screen::kStart);
+    program.workspace->OpenScreen(Screen::kStart);
     program.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     for (const std::string query :
          {"change a rule", "change rule", "change rules", "cheat sheet"}) {
         program.Search(query);
-        CHECK(program.ui.screen == Screen::kRules);
+        CHECK(program.workspace->place().screen == Screen::kRules);
         CHECK(program.ui.changed_rules.empty() == (query == "cheat sheet"));
         program.Press(ImGuiKey_Escape);
-        CHECK(program.ui.screen == Screen::kStart);
+        CHECK(program.workspace->place().screen == Screen::kStart);
     }
 }
 
@@ -535,7 +540,7 @@ TEST_CASE("places: a question during a lecture has a named way back, which Undo 
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{12});
-    program.ui.shows_title_slide = false;
+    program.workspace->place().shows_title_slide = false;
     const std::string slide = ContentOf(program.run());
     for (const char* const title : {"Figure 8: replicated is not committed", "log repair"}) {
         CAPTURE(title);
@@ -546,7 +551,7 @@ TEST_CASE("places: a question during a lecture has a named way back, which Undo 
         CHECK(ContentOf(program.run()) == visited);
         program.Click("Back to the slide");
         CHECK(ContentOf(program.run()) == slide);
-        CHECK(program.ui.in_present_mode);
+        CHECK(program.workspace->place().in_present_mode);
     }
     program.Search("Change a rule");
     program.PlayCounterexample();
@@ -557,22 +562,22 @@ TEST_CASE("places: a question during a lecture has a named way back, which Undo 
 
 TEST_CASE("places: the tools, a counterexample and a scenario return to the start page") {
     Program program;
-    program.ui.Open(Screen::kStart);
+    program.workspace->OpenScreen(Screen::kStart);
     for (const char* const tool : {"Change a rule", "State editor", "Experiments"}) {
         CAPTURE(tool);
         program.Click("Tools");
         program.Click(tool);
-        if (program.ui.screen == Screen::kRules) {
+        if (program.workspace->place().screen == Screen::kRules) {
             program.PlayCounterexample();
             program.Click("Back to the rules");
         }
         program.Click("Back to the start page");
-        REQUIRE(program.ui.screen == Screen::kStart);
+        REQUIRE(program.workspace->place().screen == Screen::kStart);
     }
     program.Search("Figure 8: replicated is not committed");
-    REQUIRE(program.ui.screen == Screen::kRun);
+    REQUIRE(program.workspace->place().screen == Screen::kRun);
     program.Press(ImGuiKey_Escape);
-    CHECK(program.ui.screen == Screen::kStart);
+    CHECK(program.workspace->place().screen == Screen::kStart);
 }
 
 TEST_CASE("places: on the start page, Tools does not speak of the lesson that was open last") {
@@ -633,12 +638,12 @@ TEST_CASE("own lecture: it resumes as slides after a restart") {
     program.Do(views::GoToSlide{2});
     CHECK(program.ui.progress.completed_ids.empty());
     program.Start();
-    program.ui.in_present_mode = false;
-    program.ui.Open(Screen::kStart);
+    program.workspace->place().in_present_mode = false;
+    program.workspace->OpenScreen(Screen::kStart);
     program.Settle();
     program.Click("Resume: Week 7");
     CHECK(program.run().narration().page == 2);
-    CHECK(program.ui.in_present_mode);
+    CHECK(program.workspace->place().in_present_mode);
 }
 
 TEST_CASE("own lecture: one that is larger than a link is resumed, but not linked") {
@@ -684,7 +689,7 @@ TEST_CASE("Present mode: the rules can take the place of the logs") {
     Program program;
     program.Press(ImGuiKey_F5);
     program.Click("Rules");
-    CHECK(program.ui.in_present_mode);
+    CHECK(program.workspace->place().in_present_mode);
     CHECK(Shows(program.ui, views::ViewById("rules")));
     CHECK(Shows(program.ui, views::ViewById("ring")));
 }
@@ -692,13 +697,13 @@ TEST_CASE("Present mode: the rules can take the place of the logs") {
 TEST_CASE("Present mode: the title slide shows the way on") {
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
-    REQUIRE(program.ui.shows_title_slide);
+    REQUIRE(program.workspace->place().shows_title_slide);
     for (const float x : {300.0F, 400.0F}) {
         program.driver->MoveTo({x, 400});
         program.Settle();
     }
     program.Click("Next");
-    CHECK_FALSE(program.ui.shows_title_slide);
+    CHECK_FALSE(program.workspace->place().shows_title_slide);
     program.ui.tooltip_seconds_left = 0;  // The pointer has rested.
     program.Settle();
     CHECK(FindFrameText("PreviousSearch"));
@@ -709,15 +714,15 @@ TEST_CASE("start page: F1 works, and the run behind it is neither presented nor 
     program.Search("Change a rule");
     program.PlayCounterexample();
     program.Do(views::PageRequest{});
-    program.ui.Open(Screen::kStart);
+    program.workspace->OpenScreen(Screen::kStart);
     program.Settle();
     CHECK_FALSE(FindFrameText("Resume:"));
     program.Press(ImGuiKey_F1);
     CHECK(program.ui.IsOpen(views::Dialog::kHelp));
     program.Do(views::OpenSandbox{});
-    program.ui.Open(Screen::kStart);
+    program.workspace->OpenScreen(Screen::kStart);
     program.Search("Start or resume presenting");
-    CHECK(program.ui.screen == Screen::kStart);
+    CHECK(program.workspace->place().screen == Screen::kStart);
 }
 
 TEST_CASE("toast: one about a file ends with its page, or in Present mode after a while") {
@@ -725,10 +730,10 @@ TEST_CASE("toast: one about a file ends with its page, or in Present mode after 
     program.Do(views::OpenScenario{"absent.raft"});
     CHECK(FindFrameText("absent.raft"));
     SUBCASE("another page") {
-        program.ui.Open(Screen::kStart);
+        program.workspace->OpenScreen(Screen::kStart);
     }
     SUBCASE("Present mode") {
-        program.ui.in_present_mode = true;
+        program.workspace->place().in_present_mode = true;
         for (int i = 0; i < 10; ++i) program.driver->DrawFrame(raft::sim::kSecond);
         CHECK(FindFrameText("absent.raft"));
         program.workspace->run().document().SetNotice(

@@ -276,14 +276,14 @@ TEST_CASE("paused picture: it is that of the same run opened afresh, however it 
                           (seed % 4 < 2 ? "" : "load 100/s for 200ms\nrun 300ms\n"),
                       tab);
         // In Present mode, the labels have the least room.
-        window.ui.in_present_mode = seed > 9 && seed % 3 > 0;
+        window.workspace.place().in_present_mode = seed > 9 && seed % 3 > 0;
         std::string way;
         for (int i = 0; i < 24; ++i) {
             way += DoAtRandom(window, random) + "; ";
             if (i % 2 == 0) continue;
             core::Run& run = window.workspace.run();
             Window fresh(SavedRunText(run, core::SavedPosition::kCursor), tab);
-            fresh.ui.in_present_mode = window.ui.in_present_mode;
+            fresh.workspace.place().in_present_mode = window.workspace.place().in_present_mode;
             if (run.document().StepToTell().size == StepSize::kInput) {
                 fresh.Do(views::StepBack{StepSize::kInput});
                 fresh.Do(views::StepForward{StepSize::kInput});
@@ -328,7 +328,7 @@ TEST_CASE("paused picture: after a what-if and Undo, the whole window is as it w
     for (std::uint32_t seed = 1; seed <= Scaled(18); ++seed) {
         std::mt19937 random(seed);
         Window window("seed " + std::to_string(seed) + "\ncluster 5\n", TabFor(seed));
-        window.ui.in_present_mode = seed % 7 == 0;
+        window.workspace.place().in_present_mode = seed % 7 == 0;
         window.Type("timeout S1");
         std::string way;
         for (int i = 0; i < 4; ++i) {

@@ -57,7 +57,7 @@ struct TwoScreens {
     void Draw() {
         for (int i = 0; i < 5; ++i) {
             loop.Draw();
-            if (ShowsPresenterView(ui)) loop.DrawProjector(projector, {1920, 1080});
+            if (loop.shows_presenter_view()) loop.DrawProjector(projector, {1920, 1080});
         }
     }
     void Press(ImGuiKey key) {
@@ -198,16 +198,16 @@ TEST_CASE("presenter view: the class sees a lesson that answers a question") {
     screens.Press(ImGuiKey_PageDown);
     screens.workspace.Apply(views::OpenScenario{.path = "your-raft", .is_on_top = true});
     screens.Draw();
-    CHECK(ShowsPresenterView(screens.ui));
+    CHECK(screens.loop.shows_presenter_view());
     CHECK(screens.ClassSees("YouareS1"));
     screens.Press(ImGuiKey_V);
-    CHECK_FALSE(ShowsPresenterView(screens.ui));
+    CHECK_FALSE(screens.loop.shows_presenter_view());
 }
 
 TEST_CASE("presenter view: the class sees a large answer, but not the list of rules") {
     TwoScreens screens;
     screens.ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
-    screens.ui.Open(views::Screen::kRules);
+    screens.workspace.OpenScreen(views::Screen::kRules);
     // The search goes on after its first verdict, and the buttons move when it ends.
     screens.Draw();
     while (screens.ui.needs_another_frame) screens.Draw();
@@ -231,8 +231,8 @@ TEST_CASE("presenter view: long names stay distinct in a tally, and stay off the
     screens.Draw();
     CHECK(screens.LecturerSees("(old)"));
     CHECK_FALSE(screens.LecturerSees("S)"));
-    screens.ui.in_present_mode = false;
-    screens.ui.Open(views::Screen::kStart);
+    screens.workspace.place().in_present_mode = false;
+    screens.workspace.OpenScreen(views::Screen::kStart);
     screens.Draw();
     CHECK_FALSE(screens.LecturerSees("(old)"));
 }
@@ -241,7 +241,7 @@ TEST_CASE("presenter view: the class sees no labels of playback controls") {
     TwoScreens screens;
     screens.workspace.Apply(views::OpenScenario{"leader-crash"});
     screens.Press(ImGuiKey_PageDown);
-    REQUIRE(screens.ui.in_present_mode);
+    REQUIRE(screens.workspace.place().in_present_mode);
     CHECK(screens.LecturerSees("Smallstep"));
     CHECK_FALSE(screens.ClassSees("Smallstep"));
 }

@@ -67,7 +67,7 @@ TEST_CASE("random faults: the button starts Play, a second press repairs, and Un
     for (const bool is_presented : {false, true}) {
         CAPTURE(is_presented);
         Window window("");
-        window.ui.in_present_mode = is_presented;
+        window.workspace.place().in_present_mode = is_presented;
         window.Wait(kSecond);
         CHECK_FALSE(Window::Find("acknowledged,"));
         const render::Rect stage = window.ui.layout.main_view;
@@ -167,7 +167,7 @@ TEST_CASE("random faults: a changed rule can be restored with the pointer alone"
     for (const bool is_presented : {false, true}) {
         CAPTURE(is_presented);
         Window window("break apply-when-appended\nrandom-faults\nrun 1s\n");
-        window.ui.in_present_mode = is_presented;
+        window.workspace.place().in_present_mode = is_presented;
         window.Wait(kSecond);
         window.Click(Window::Find("Bug injected").value());
         window.Wait(5 * kSecond);

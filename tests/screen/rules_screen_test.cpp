@@ -33,7 +33,8 @@ struct RulesFixture {
         Click("Changearule");
     }
     void Settle() {
-        for (int i = 0; i < 4 || (ui.screen == views::Screen::kRules && ui.needs_another_frame);
+        for (int i = 0;
+             i < 4 || (workspace.place().screen == views::Screen::kRules && ui.needs_another_frame);
              ++i) {
             REQUIRE(i < 5000);
             driver.DrawFrame(0);
@@ -223,7 +224,7 @@ TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quoru
     CHECK(fixture.workspace.saved_run().cluster().servers().size() == 3);
 
     fixture.ui.changed_rules.Set(Bug::kElectionQuorum2, true);
-    fixture.ui.Open(views::Screen::kRules);
+    fixture.workspace.OpenScreen(views::Screen::kRules);
     fixture.Settle();
     fixture.Click("Useinsandbox");
     CHECK(fixture.workspace.saved_run().cluster().options().node.bugs == fixture.ui.changed_rules);

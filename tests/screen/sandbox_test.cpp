@@ -110,7 +110,7 @@ TEST_CASE("sandbox: Present mode has the logs, and action buttons that name thei
     window.Click("Events");
     window.Click("Rules");
     window.Click("Present");
-    REQUIRE(window.ui.in_present_mode);
+    REQUIRE(window.workspace.place().in_present_mode);
     CHECK(Shows(window.ui, views::ViewById("logs")));
     CHECK(FindFrameText("ReadfromS3"));
     window.Click("WritetoS3");
@@ -124,7 +124,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
         INFO(size.x, "x", size.y);
         for (const bool is_presented : {false, true}) {
             Window window(size);
-            window.ui.in_present_mode = is_presented;
+            window.workspace.place().in_present_mode = is_presented;
             window.Apply(views::RunCommandText{"remove S5 when-ready"});
             const render::Rect cluster = views::LastRingLayout(window.ui.script_view_state).area;
             const auto waiting_change = FindFrameText("WaitingtoremoveS5");
@@ -137,7 +137,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
                 INFO(id, " at ", text_scale);
                 Window window(size, id);
                 window.ui.scale = window.ui.settings.user_ui_scale = text_scale;
-                if (window.ui.in_present_mode) window.Apply(views::GoToSlide{5});
+                if (window.workspace.place().in_present_mode) window.Apply(views::GoToSlide{5});
                 window.Settle();
                 CheckToastAvoids(window,
                                  window.ui.view_state.Of<views::LessonLayout>().illustration_area);
@@ -149,7 +149,7 @@ TEST_CASE("notices: none covers the cluster, in any mode") {
 TEST_CASE("lectures: the title slide names the keys, and leaving returns to the start page") {
     for (const bool by_key : {false, true}) {
         Window window;
-        window.ui.Open(views::Screen::kStart);
+        window.workspace.OpenScreen(views::Screen::kStart);
         window.Settle();
         window.Click("Lectures");
         window.Click("Raft,part1");
@@ -162,7 +162,7 @@ TEST_CASE("lectures: the title slide names the keys, and leaving returns to the 
         CHECK(FindFrameText("Next"));
         for (int i = 0; by_key && i < 2; ++i) window.driver.Press(ImGuiKey_Escape);
         by_key ? window.Settle() : window.Click("Exit");
-        CHECK(window.ui.screen == views::Screen::kStart);
+        CHECK(window.workspace.place().screen == views::Screen::kStart);
         CHECK(FindFrameText("Resume:Raft"));
     }
 }
@@ -181,8 +181,8 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
         for (unsigned look = 0; look < 12; ++look) {
             views::UiState ui{
                 .settings = {.theme = render::kThemeKinds[look % 3],
-                             .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese},
-                .in_present_mode = look >= 6};
+                             .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese}};
+            workspace.place().in_present_mode = look >= 6;
             INFO(servers, " servers, look ", look);
             for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
             REQUIRE(workspace.run().cluster().servers().size() == std::stoul(servers));

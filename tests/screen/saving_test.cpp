@@ -382,14 +382,14 @@ TEST_CASE("saving: a failure shows on every screen") {
         CAPTURE(source);
         Window window(source);
         check(window);
-        window.ui.in_present_mode = !window.ui.in_present_mode;
+        window.workspace.place().in_present_mode = !window.workspace.place().in_present_mode;
         check(window);
     }
     for (const Screen page : {Screen::kStart, Screen::kMockExam, Screen::kExperiments,
                               Screen::kRules, Screen::kStateEditor, Screen::kDiskEditor}) {
         CAPTURE(static_cast<int>(page));
         Window window;
-        window.ui.Open(page);
+        window.workspace.OpenScreen(page);
         check(window);
     }
 }
@@ -425,7 +425,7 @@ TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the
     window.workspace.Apply(views::GoToSlide{2});
     window.Edit(raft::ReplaceAll(kTwoSlides, "Two", "Reworded"));
     CHECK(FindFrameText("Reworded"));
-    CHECK(window.ui.in_present_mode);
+    CHECK(window.workspace.place().in_present_mode);
     // The mistake stays on screen until it is corrected.
     window.Edit(kTwoSlides + "sya \"Three\"\n");
     for (int i = 0; i < 20; ++i) window.driver.DrawFrame(raft::sim::kSecond);
@@ -436,9 +436,10 @@ TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the
     CHECK_FALSE(FindFrameText("line6"));
     // Neither the title slide nor Present mode comes back.
     window.workspace.Apply(views::GoToSlide{1});
-    window.ui.in_present_mode = false;
+    window.workspace.place().in_present_mode = false;
     window.Edit(kTwoSlides);
-    CHECK_FALSE((window.ui.in_present_mode || window.ui.shows_title_slide));
+    CHECK_FALSE(
+        (window.workspace.place().in_present_mode || window.workspace.place().shows_title_slide));
     CHECK(window.Quit());
 }
 
@@ -466,7 +467,7 @@ TEST_CASE("saving: the sandbox leads back to the slide from which it was opened"
     Window window;
     window.Open(kTwoSlides);
     window.workspace.Apply(views::GoToSlide{2});
-    window.ui.in_present_mode = false;
+    window.workspace.place().in_present_mode = false;
     window.Settle();
     window.Click("Sandbox");
     REQUIRE(window.workspace.run().script().kind == core::RunKind::kSandbox);
@@ -561,7 +562,7 @@ TEST_CASE("saving: the start page resumes a script that was left at its first st
         Window window;
         window.Open(text);
         window.Relaunch();
-        window.ui.Open(Screen::kStart);
+        window.workspace.OpenScreen(Screen::kStart);
         window.Settle();
         CHECK(FindFrameText("Resume:"));
     }

@@ -190,7 +190,7 @@ class Reader {
         const std::vector<int> rows = RowOrder(frame);
         CHECK(std::ranges::is_sorted(rows));
         // A slide's logs are drawn offscreen.
-        if (ShowsLogs(narration) && !ui_.in_present_mode)
+        if (ShowsLogs(narration) && !workspace_.place().in_present_mode)
             CHECK_FALSE(WordsIn(frame, "###log-rows").empty());
         Picture now{workspace_.saved_run().history().restart_count(),
                     workspace_.saved_run().history().position(), narration,
@@ -198,14 +198,14 @@ class Reader {
                     RowHeads(frame, workspace_.saved_run().cluster().servers().size())};
         // A slide's cluster is laid out offscreen.
         if (const auto parts = narration.visible_parts.value_or(std::vector{ScreenPart::kRing});
-            ui_.in_present_mode && narration.slide.view_id.empty() &&
+            workspace_.place().in_present_mode && narration.slide.view_id.empty() &&
             std::ranges::count(parts, ScreenPart::kRing) > 0)
             now.ring.node_centers = ui_.view_state.Of<views::PictureBoxes>().server_centers;
         const std::optional<Picture> before = std::exchange(last_picture_, now);
         if (!before) return;
         std::string mark;
         for (const DrawnWord& word :
-             WordsIn(frame, ui_.in_present_mode ? "###slide" : "###example"))
+             WordsIn(frame, workspace_.place().in_present_mode ? "###slide" : "###example"))
             mark += word.text;
         std::erase(mark, ' ');
         CAPTURE(mark);
@@ -213,7 +213,7 @@ class Reader {
         const bool says_back = mark.find("Samecluster,rewound") != std::string::npos;
         if (now.cluster_id != before->cluster_id) {
             // A slide needs no mark if both its title and its kind of picture are new.
-            if (ui_.in_present_mode && narration.example.is_evidently_new) {
+            if (workspace_.place().in_present_mode && narration.example.is_evidently_new) {
                 CHECK(narration.slide.title != before->narration.slide.title);
                 return;
             }
@@ -231,7 +231,8 @@ class Reader {
         const float height_change = now.ring.area.height() - before->ring.area.height();
         CAPTURE(height_change);
         // Only a partition takes a server to another seat. A slide's seats are not known here.
-        const bool keeps_seats = !ui_.in_present_mode && now.ring.seats == before->ring.seats;
+        const bool keeps_seats =
+            !workspace_.place().in_present_mode && now.ring.seats == before->ring.seats;
         const bool servers_stay =
             keeps_seats
                 ? now.ring.node_centers == before->ring.node_centers

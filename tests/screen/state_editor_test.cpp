@@ -41,7 +41,7 @@ struct EditorFixture {
     void Open() {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
         Type("State editor\n");
-        REQUIRE(ui.screen == views::Screen::kStateEditor);
+        REQUIRE(workspace.place().screen == views::Screen::kStateEditor);
     }
     void Type(const std::string& text) {
         driver.Type(text);
@@ -91,7 +91,7 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     fixture.Type("1 1 4\n1 1\n1\n1 1 4 4\n1\n1 2 2\n1 3\n");
     CHECK(FindFrameText("breaksnoneoftherules"));
     fixture.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Enter);
-    CHECK(fixture.ui.screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
     REQUIRE(fixture.workspace.run().cluster().servers().size() == 7);
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
@@ -138,7 +138,7 @@ TEST_CASE("state editor: opening it over a drawing does not change the saved tab
 TEST_CASE("state editor: an unedited drawing gives way to the next one") {
     EditorFixture fixture("cluster 1\ngiven S1 term 3 log [1 3 2] draw-only\n");
     fixture.Open();
-    fixture.ui.CloseTop();
+    fixture.workspace.Apply(views::Return{});
     fixture.workspace.Apply(views::OpenScenario{
         .path = "next", .script_text = "cluster 1\ngiven S1 term 9 log [7 9 8] draw-only\n"});
     fixture.Settle();
@@ -168,7 +168,7 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     fixture.Press(ImGuiKey_Tab, 5);
     fixture.Press(ImGuiKey_Space, 2);
     fixture.Click("Copylink");
-    CHECK(fixture.ui.screen == views::Screen::kStateEditor);
+    CHECK(fixture.workspace.place().screen == views::Screen::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
     core::OpenLink(fixture.workspace, fixture.ui, clipboard);
@@ -187,11 +187,11 @@ TEST_CASE("state editor: bad input is explained, and survives Escape") {
     fixture.Type("1 mov 2");
     CHECK(FindFrameText("isnotanentry"));
     fixture.Click("Run");
-    CHECK(fixture.ui.screen == views::Screen::kStateEditor);
+    CHECK(fixture.workspace.place().screen == views::Screen::kStateEditor);
     fixture.Click("1mov2");
     fixture.Type("9");
     fixture.Press(ImGuiKey_Escape);
-    CHECK(fixture.ui.screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
     fixture.Open();
     CHECK(FindFrameText("91mov2"));
     fixture.Click("Clear");
@@ -276,11 +276,11 @@ TEST_CASE("state editor: a script that ends in reconstruct opens it, and the his
     EditorFixture fixture(
         "cluster 3\nname S1 \"P1\"\ngiven S1 log [2]\ngiven S2 log [2]\ngiven S3 log [3]\n"
         "reconstruct\n");
-    REQUIRE(fixture.ui.screen == views::Screen::kStateEditor);
+    REQUIRE(fixture.workspace.place().screen == views::Screen::kStateEditor);
     fixture.Click("Playthehistory");
-    CHECK(fixture.ui.screen == views::Screen::kRun);
-    CHECK(fixture.ui.in_present_mode);
-    fixture.ui.shows_title_slide = false;
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().in_present_mode);
+    fixture.workspace.place().shows_title_slide = false;
     fixture.Settle();
     CHECK(FindFrameText("Thegoal"));
     CHECK(FindFrameText("P1"));
@@ -302,7 +302,7 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
     CHECK(copied.starts_with("P1: [1 2]\nP2: [1]\nP3: [1]\n\n1. Can this state occur?\nReachable"));
     CHECK(copied.find("P1 wins term 2") != std::string::npos);
     fixture.Click("Playthisrun");
-    CHECK(fixture.ui.screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
     fixture.workspace.run().document().FinishScript();
     CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
 }
@@ -369,17 +369,17 @@ TEST_CASE("state editor: a blank log is not called empty if the table begins aft
 
 TEST_CASE("state editor: it edits only what was changed on the disks, or says why it cannot") {
     EditorFixture fixture("cluster 3\ngiven S3 term 4 vote S1 log [1:x=1 4:y=2]\n");
-    ApplyToUiState(fixture.ui, views::EditDisk{2});
+    ApplyToUiState(fixture.ui, fixture.workspace.run_places(), views::EditDisk{2});
     fixture.Settle();
     CHECK(FindFrameText("Nochangesyet"));
     fixture.Type("1:x=1 7\n");
     CHECK(FindFrameText("currentTermmustbeatleastthat"));
-    REQUIRE(fixture.ui.screen == views::Screen::kDiskEditor);
+    REQUIRE(fixture.workspace.place().screen == views::Screen::kDiskEditor);
     fixture.Press(ImGuiKey_Tab);
     fixture.Type("7");
     CHECK(FindFrameText("pauseS3;editS3term7log[1:x=17]"));
     fixture.Press(ImGuiKey_Enter);
-    CHECK(fixture.ui.screen == views::Screen::kRun);
+    CHECK(fixture.workspace.place().screen == views::Screen::kRun);
     CHECK(fixture.LogOf(2) == "1:x=1 7");
     CHECK_FALSE(fixture.workspace.run().cluster().servers()[0].paused());
 }

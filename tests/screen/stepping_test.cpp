@@ -63,7 +63,7 @@ struct Classroom {
 
 TEST_CASE_FIXTURE(Classroom, "stepping: each press has its own caption, and Back returns to it") {
     for (const bool is_presented : {false, true}) {
-        ui.in_present_mode = is_presented;
+        workspace.place().in_present_mode = is_presented;
         Settle();
         std::vector<std::string> captions;
         for (const ImGuiKey key : {ImGuiKey_RightArrow, ImGuiKey_PageDown}) {
@@ -123,7 +123,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: the tabs do not give away a hidden capti
 
 TEST_CASE_FIXTURE(Classroom, "stepping: a hidden caption stays hidden, and moves nothing") {
     for (const bool is_presented : {false, true}) {
-        ui.in_present_mode = is_presented;
+        workspace.place().in_present_mode = is_presented;
         Settle();
         const render::Rect stage = ui.layout.main_view;
         if (!is_presented) ui.Open(views::Dialog::kMainMenu);
@@ -156,8 +156,8 @@ TEST_CASE("stepping: captions and controls are whole, on a projector and on a ph
             PlayedToEnd(std::string(kCandidacy) + "run 100ms\nput x 1\nrun 100ms\nadd S6\n");
         for (int press = 0; press < 12; ++press) {
             views::UiState ui{
-                .settings = {.language = press % 3 == 2 ? kChinese : raft::Language::kEnglish},
-                .in_present_mode = press % 2 == 1};
+                .settings = {.language = press % 3 == 2 ? kChinese : raft::Language::kEnglish}};
+            workspace.place().in_present_mode = press % 2 == 1;
             INFO("phone ", is_phone, ", press ", press);
             workspace.Apply(views::StepForward{});
             PlayFor(workspace, 2 * raft::sim::kSecond);

@@ -71,7 +71,7 @@ struct Window {
         workspace.NarrateLaterScripts();
         driver.LoadFonts();
         ui.settings.language = language;
-        ui.screen = views::Screen::kStart;
+        workspace.place().screen = views::Screen::kStart;
         Settle();
     }
 

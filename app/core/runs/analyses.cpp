@@ -3,7 +3,6 @@
 #include "app/core/runs/analyses.h"
 #include "app/core/runs/job_queue.h"
 
-#include <algorithm>
 #include <variant>
 
 namespace app::core {
@@ -32,22 +31,22 @@ void Analyses::Apply(const views::AnalysisIntent& intent) {
     std::visit(IntentHandler{*this}, intent);
 }
 
-void Analyses::Advance(views::UiState& ui) {
+void Analyses::Advance(views::UiState& ui, const views::PlaceStack& places) {
+    const views::Screen screen = places.back().screen;
     const auto step = [&](raft::Job& job, const raft::Budget& budget = {}) {
         if (ui.is_screenshot) return job.Finish();
         job.Step(budget);
     };
-    if (ui.screen != views::Screen::kModelChecker) model_check_.reset();
+    if (screen != views::Screen::kModelChecker) model_check_.reset();
     if (model_check_) step(*model_check_);
     // A finished answer key is kept while one of its runs is being played.
-    const bool keeps_key =
-        reconstruction_ && reconstruction_->done() &&
-        std::ranges::count(ui.origins, views::Screen::kStateEditor, &views::Origin::screen) > 0;
-    if (ui.screen != views::Screen::kStateEditor && !keeps_key) reconstruction_.reset();
+    const bool keeps_key = reconstruction_ && reconstruction_->done() &&
+                           HasScreen(places, views::Screen::kStateEditor);
+    if (screen != views::Screen::kStateEditor && !keeps_key) reconstruction_.reset();
     if (reconstruction_) step(*reconstruction_);
     // The verdict is kept while its run is being played.
     if (rule_search_ && rule_search_->options().bugs != ui.changed_rules) rule_search_.reset();
-    if (ui.screen == views::Screen::kRules && !ui.changed_rules.empty()) {
+    if (screen == views::Screen::kRules && !ui.changed_rules.empty()) {
         if (!rule_search_) {
             rule_search_ = std::make_unique<raft::verify::RuleSearch>(
                 raft::verify::RuleSearchOptions{{.bugs = ui.changed_rules}});
@@ -55,7 +54,7 @@ void Analyses::Advance(views::UiState& ui) {
         // Nothing on the screen moves, so it needs few frames.
         step(*rule_search_, {.should_yield = FrameDeadline(40)});
     }
-    if (ui.screen != views::Screen::kExperiments) return;
+    if (screen != views::Screen::kExperiments) return;
     if (!experiment_ || ui.experiment_arguments != experiment_arguments_) RestartExperiment(ui);
     // The screen covers the cluster, so the experiment may take most of the frame.
     step(*experiment_, {.events_per_slice = 120'000});

@@ -24,7 +24,7 @@ class Analyses {
     // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.is_screenshot`
     // is set. If `ui.experiment_arguments` is invalid, restores its previous value and puts the
     // error in `ui.toast_text`.
-    void Advance(views::UiState& ui);
+    void Advance(views::UiState& ui, const views::PlaceStack& places);
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
 

@@ -116,8 +116,7 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
       "Then run these items in order: commands, durations, and line numbers or ranges of the "
       "script.",
       nullptr},
-     {"experiment", "figure-16",
-      "Open the experiments screen with these arguments of `experiment`.",
+     {"experiment", "figure-16", "Open the experiments page with these arguments of `experiment`.",
       [](const std::string& value, Link& link) {
           raft::sim::TokenReader reader(value, {});
           link.experiment_arguments = raft::verify::ReadPlan(reader).Text();
@@ -125,8 +124,8 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
       }},
      {"open", "rules", "Open the `sandbox`, the mock `exam` or the page of `rules`.",
       [](const std::string& value, Link& link) {
-          for (const auto& [page, name] : kLinkedScreens) {
-              if (value == name) link.opened_screen = page;
+          for (const auto& [screen, name] : kLinkedScreens) {
+              if (value == name) link.opened_screen = screen;
           }
           return link.opened_screen.has_value();
       }},
@@ -278,8 +277,8 @@ std::string FormatLink(const Link& link) {
     if (!actions.empty()) add_parameter("do", actions);
     if (!link.experiment_arguments.empty())
         add_parameter("experiment", Escaped(link.experiment_arguments));
-    for (const auto& [page, name] : kLinkedScreens) {
-        if (link.opened_screen == page) add_parameter("open", std::string(name));
+    for (const auto& [screen, name] : kLinkedScreens) {
+        if (link.opened_screen == screen) add_parameter("open", std::string(name));
     }
     if (!link.changed_rules.empty())
         add_parameter("change", raft::sim::BugNames(link.changed_rules.List(), ","));

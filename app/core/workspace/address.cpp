@@ -1,4 +1,4 @@
-// Follows the stack of runs, and chooses between an open run and a new one for a link.
+// Keeps the look of places, and chooses between an open run and a new one for a link.
 #include "app/core/workspace/address.h"
 
 #include <algorithm>
@@ -57,12 +57,10 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
 }
 
 // Returns the current screen or, if that is a tool without an address, the nearest one below it.
-views::Screen AddressedScreen(const views::UiState& ui) {
-    views::Screen screen = ui.screen;
-    for (auto origin = ui.origins.rbegin(); origin != ui.origins.rend(); ++origin) {
-        if (screen > views::Screen::kRules && origin->run_id == ui.run_id) screen = origin->screen;
-    }
-    return screen;
+views::Screen AddressedScreen(const views::PlaceStack& places) {
+    auto place = places.end() - 1;
+    while (place->screen > views::Screen::kRules && place != places.begin()) --place;
+    return place->screen;
 }
 
 // Opens the screen of rules, with the link's script on top of it if there is one. The address holds
@@ -73,8 +71,9 @@ Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const 
     while (workspace.run().script().kind == RunKind::kCounterexample &&
            workspace.origin() != nullptr)
         workspace.Apply(views::Return{});
-    FollowOpenRuns(workspace, ui);
-    ApplyLinkAppearance(link, ui);
+    FollowLook(workspace, ui.settings);
+    ApplyLinkAppearance(link, workspace, ui);
+    FollowLook(workspace, ui.settings);
     if (link.embedded_script.empty()) return Done{};
     views::WatchRun watch{.from_current_state = false};
     for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
@@ -113,51 +112,43 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
 
 }  // namespace
 
-bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
-    const std::size_t run_id = workspace.run().document().id();
-    if (run_id == ui.run_id) return false;
-    if (workspace.IsOpen(ui.run_id)) {
-        ui.PushOrigin();
-        ui.screen = views::Screen::kRun;
-        ui.run_id = run_id;
-        return false;
+void FollowLook(Workspace& workspace, views::Settings& settings) {
+    views::Place& place = workspace.place();
+    if (std::exchange(place.was_covered, false) && place.look) {
+        // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
+        if (place.in_present_mode) settings.theme = place.look->theme;
+        settings.stage_view = place.look->stage_view;
+        settings.dock_view = place.look->dock_view;
     }
-    // A tool that is open while its run is replaced still returns to the screen below it.
-    const bool has_returned = std::ranges::count(ui.origins, run_id, &views::Origin::run_id) > 0;
-    for (views::Origin& origin : ui.origins) {
-        if (origin.run_id == ui.run_id && !has_returned) origin.run_id = run_id;
-    }
-    std::erase_if(ui.origins,
-                  [&](const views::Origin& origin) { return !workspace.IsOpen(origin.run_id); });
-    ui.run_id = run_id;
-    return has_returned && ui.PopOrigin();
+    place.look = {settings.theme, settings.stage_view, settings.dock_view};
 }
 
 void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context) {
-    if (text == "#") return ui.Open(views::Screen::kStart);
+    if (text == "#") {
+        ui.dialogs.clear();
+        return workspace.OpenScreen(views::Screen::kStart);
+    }
     const auto link = ParseLink(text);
     const Result<Done> opened =
         link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
     if (!opened.ok()) ui.toast_text = opened.error().In(ui.settings.language);
     if (!opened.ok() || context.is_on_top || link.value().opened_screen == views::Screen::kRules)
         return;
-    FollowOpenRuns(workspace, ui);  // The link decides the screen, and not an origin.
-    ApplyLinkAppearance(link.value(), ui);
+    FollowLook(workspace, ui.settings);  // The link decides, and not the place of a return.
+    ApplyLinkAppearance(link.value(), workspace, ui);
 }
 
 std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
-    if (ui.run_id != workspace.run().document().id()) return "";
-    const views::Screen addressed = AddressedScreen(ui);
+    const views::Screen addressed = AddressedScreen(workspace.top().places);
     if (addressed == views::Screen::kStart) return "#";
     if (addressed == views::Screen::kMockExam) return FormatLink({.opened_screen = addressed});
     std::string rules =
         FormatLink({.opened_screen = views::Screen::kRules, .changed_rules = ui.changed_rules});
     if (addressed == views::Screen::kRules) return rules;
     if (workspace.pending_jobs() != nullptr || ui.bare_layout) return "";
-    const bool is_run_of_rules =
-        workspace.run().script().kind == RunKind::kCounterexample &&
-        std::ranges::count(ui.origins, views::Screen::kRules, &views::Origin::screen) > 0;
+    const bool is_run_of_rules = workspace.run().script().kind == RunKind::kCounterexample &&
+                                 HasScreen(workspace.AllPlaces(), views::Screen::kRules);
     const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
     std::string address = AddressOfSource(SourceOf(run.script()));
     if (is_run_of_rules)

@@ -1,4 +1,4 @@
-// Places: where Escape returns to, where a link leads, and the address of what is on screen.
+// Places: how they look, where a link leads, and the address of what is on screen.
 #pragma once
 
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace app::core {
 
-// Call before a frame. If a run has been opened on top of the last one that `ui` has shown, adds
-// that to `UiState::origins`. If the user has returned to an origin, restores it and returns true.
-bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui);
+// If the user has returned to the current place, gives `settings` the look that it had. Otherwise
+// notes their look as that of the place. Call it before either changes.
+void FollowLook(Workspace& workspace, views::Settings& settings);
 
 struct LinkContext {
     // The link leads to a place in the user's own work: a lesson keeps their answers, and an open

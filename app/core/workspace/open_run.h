@@ -1,4 +1,4 @@
-// `OpenRun`: a run in a window, with its file and its autosave.
+// `OpenRun`: a run in a window, with its places, its file and its autosave.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +9,14 @@
 #include "app/core/runs/run.h"
 #include "app/core/storage/autosaves.h"
 #include "render/state/edited_panel.h"
+#include "render/state/place.h"
 
 namespace app::core {
 
 struct OpenRun {
     std::unique_ptr<Run> run{};
+    // The run or the start page, and the tools that have been opened on top of that.
+    views::PlaceStack places{views::Place{}};
     // The cluster to which the file and the autosave belong. A script may go on to another, which
     // is a run of its own.
     Document::Start start{};
@@ -22,7 +25,8 @@ struct OpenRun {
     AutosaveRecord autosave{};
     Revision autosaved_revision{};
     std::vector<views::EditedPanel> panels{};  // Of the export dialog. They are not autosaved.
-    bool is_reloaded = false;                  // It has replaced an earlier version of its script.
+    // The window has shown it as its script asks, or has shown an earlier version of that.
+    bool is_introduced = false;
     // Why the latest version of its file has not replaced it; empty if there is no such version.
     raft::LocalizedText file_mistake{};
 };

@@ -65,18 +65,20 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
                                   {{"source", source}, {"most", kLinkLengthMax}})};
 }
 
-void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
+void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState& ui) {
     ui.settings.language = link.language.value_or(ui.settings.language);
     ui.settings.theme = link.theme.value_or(ui.settings.theme);
     if (link.main_view) views::PutOnStage(ui, *link.main_view);
     if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
     // Someone else's link does not replace the user's own site.
     if (ui.settings.link_base_url.empty()) ui.settings.link_base_url = link.base_url;
-    ui.Open(link.experiment_arguments.empty() ? link.opened_screen.value_or(views::Screen::kRun)
-                                              : views::Screen::kExperiments);
-    if (ui.screen == views::Screen::kRules) ui.changed_rules = link.changed_rules;
-    if (ui.screen == views::Screen::kExperiments)
-        ui.experiment_arguments = link.experiment_arguments;
+    const views::Screen screen = link.experiment_arguments.empty()
+                                     ? link.opened_screen.value_or(views::Screen::kRun)
+                                     : views::Screen::kExperiments;
+    ui.dialogs.clear();
+    workspace.OpenScreen(screen);
+    if (screen == views::Screen::kRules) ui.changed_rules = link.changed_rules;
+    if (screen == views::Screen::kExperiments) ui.experiment_arguments = link.experiment_arguments;
 }
 
 // Seeks to just after action `action_count` and branches, unless at the end. Fails if there is

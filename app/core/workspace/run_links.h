@@ -26,7 +26,7 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
 // Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
 [[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
                                                      const std::string& base);
-// Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
-void ApplyLinkAppearance(const Link& link, views::UiState& ui);
+// Applies the link's language, theme, main view, layout and base URL to `ui`, and opens its screen.
+void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState& ui);
 
 }  // namespace app::core

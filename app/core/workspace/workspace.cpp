@@ -46,9 +46,18 @@ const Run* Workspace::RunBelow(std::size_t index) const {
     return index == 0 ? nullptr : stack_[index - 1].run.get();
 }
 
-bool Workspace::IsOpen(std::size_t run_id) const {
-    return std::ranges::any_of(
-        stack_, [&](const OpenRun& open) { return open.run->document().id() == run_id; });
+views::PlaceStack Workspace::AllPlaces() const {
+    views::PlaceStack places;
+    for (const OpenRun& open : stack_)
+        places.insert(places.end(), open.places.begin(), open.places.end());
+    return places;
+}
+
+void Workspace::PresentScript() {
+    for (std::size_t i = script_index(); i < stack_.size(); ++i) {
+        views::Place& lowest = stack_[i].places.front();
+        if (lowest.screen == views::Screen::kRun) lowest.in_present_mode = true;
+    }
 }
 
 void Workspace::LeaveRun() {
@@ -66,6 +75,8 @@ void Workspace::Show(OpenRun next, Placement placement) {
                                       : run().document().playback().speed());
     run().document().Pause();
     run().lesson().lesson_runner().SetRunning(false);
+    next.places = top().places;
+    const std::size_t run_count = stack_.size();
     const bool has_room = !IsScript(next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
     if (placement != Placement::kOnTop || !has_room) {
         opening_.reset();
@@ -73,6 +84,8 @@ void Workspace::Show(OpenRun next, Placement placement) {
         CloseFrom(placement == Placement::kAlone ? 0 : script_index());
     }
     PushOnStack(std::move(next));
+    if (stack_.size() > run_count)
+        run_places() = {Cover(stack_[run_count - 1].places.back(), views::Screen::kRun)};
 }
 
 void Workspace::CloseFrom(std::size_t index) {
@@ -124,12 +137,17 @@ void Workspace::ReturnTo(std::size_t index) {
     while (stack_.size() > index + 1) Return();
 }
 
+void Workspace::ReturnToRun(std::size_t index) {
+    ReturnTo(index);
+    OpenScreen(views::Screen::kRun);
+}
+
 raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
     KeepChanges(stack_.back(), autosaves_);
     const std::size_t first_closed = script_index();
     if (raft::sim::Status status = run().lesson().Do(command); !status.ok()) return status;
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
-    OpenRun sandbox{std::move(stack_.back().run)};
+    OpenRun sandbox{std::move(stack_.back().run), top().places};
     stack_.pop_back();
     opening_.reset();
     load_failure_.reset();
@@ -180,8 +198,9 @@ void Workspace::Narrate() {
     if (load_failure_) return;
     ReturnToScript();
     LeaveRun();
-    for (const OpenRun& open : stack_) {
+    for (OpenRun& open : stack_) {
         if (IsScript(open)) open.run->Narrate();
+        open.is_introduced = false;
     }
 }
 

@@ -1,4 +1,5 @@
-// `Workspace`: the stack of open runs, which carries out the user's intents on the run on screen.
+// `Workspace`: the stack of open runs and their places. It carries out the user's intents on the
+// run on screen.
 #pragma once
 
 #include <cstddef>
@@ -58,16 +59,29 @@ class Workspace {
     [[nodiscard]] const OpenRun& open_script() const { return stack_[script_index()]; }
     // Identifies the script on screen. It does not change with a side run or a scene.
     [[nodiscard]] std::size_t script_id() const { return script_run().document().id(); }
-    // The run that `Return` leads to, or null.
+    // The run below `run()`, or null.
     [[nodiscard]] const Run* origin() const { return RunBelow(stack_.size() - 1); }
     // The run from which the script on screen was opened, or null.
     [[nodiscard]] const Run* script_origin() const { return RunBelow(script_index()); }
-    [[nodiscard]] bool IsOpen(std::size_t run_id) const;
     [[nodiscard]] Analyses& analyses() { return analyses_; }
     // What the user has done to the panels of the export dialog, for the script on screen.
     [[nodiscard]] std::vector<views::EditedPanel>& panels() {
         return stack_[script_index()].panels;
     }
+
+    // ---- Places ----
+
+    // Where the user is.
+    [[nodiscard]] views::Place& place() { return run_places().back(); }
+    [[nodiscard]] const views::Place& place() const { return top().places.back(); }
+    [[nodiscard]] views::PlaceStack& run_places() { return stack_.back().places; }
+    // Returns the places of all open runs, from the bottom.
+    [[nodiscard]] views::PlaceStack AllPlaces() const;
+    void OpenScreen(views::Screen screen) { OpenScreenIn(run_places(), screen); }
+    // Shows the script on screen in Present mode. Below a tool, that waits for the return.
+    void PresentScript();
+    // Sets `OpenRun::is_introduced` of the script on screen, and returns its previous value.
+    bool MarkIntroduced() { return std::exchange(stack_[script_index()].is_introduced, true); }
 
     // ---- Intents and time ----
 
@@ -157,7 +171,7 @@ class Workspace {
 
     // ---- The stack ----
 
-    // Puts `next` on screen.
+    // Puts `next` on screen. If it replaces the run on screen, it takes over the places of that.
     void Show(OpenRun next, Placement placement);
     // The two halves of `Show`. The first may leave the stack empty.
     void CloseFrom(std::size_t index);
@@ -168,6 +182,8 @@ class Workspace {
     void Return();
     // Returns until the run at `index` of the stack is on screen.
     void ReturnTo(std::size_t index);
+    // The same, and closes the tools above that run.
+    void ReturnToRun(std::size_t index);
     void ReturnToScript() { ReturnTo(script_index()); }
     // Call before `run()` leaves the screen. Autosaves it, and drops what was waiting.
     void LeaveRun();

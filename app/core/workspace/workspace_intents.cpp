@@ -181,7 +181,9 @@ struct Workspace::IntentHandler {
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
     void operator()(views::OpenSandbox /*intent*/) const { workspace.OpenSandbox(); }
     void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
-    void operator()(views::Return /*intent*/) const { workspace.Return(); }
+    void operator()(views::Return /*intent*/) const {
+        if (!CloseScreenIn(workspace.run_places())) workspace.Return();
+    }
     void operator()(views::ResumeRun resume) const { workspace.Resume(resume.autosave_id); }
     void operator()(views::Quit /*intent*/) const { workspace.quit_requested_ = true; }
 

@@ -57,6 +57,8 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
     }
     next.run->lesson().SetNarrates(run().lesson().narrates());
     Show(std::move(next), loaded.placement);
+    // A side run returns to its page, and not to the screen from which a link has opened both.
+    if (loaded.side_run) OpenScreen(views::Screen::kRun);
     Push(std::move(loaded.side_run));
     return Done{};
 }
@@ -125,7 +127,7 @@ void Workspace::Resume(AutosaveId id) {
         return open.autosave.id == id && HasAutosave(open);
     };
     if (const auto open = std::ranges::find_if(stack_, is_wanted); open != stack_.end())
-        return ReturnTo(static_cast<std::size_t>(open - stack_.begin()));
+        return ReturnToRun(static_cast<std::size_t>(open - stack_.begin()));
     if (closed_sandbox_ && is_wanted(*closed_sandbox_)) return OpenSandbox();
     const auto autosave = autosaves_.Read(id);
     if (!autosave.ok()) return run().document().ReportFileError(autosave.error());
@@ -184,7 +186,7 @@ void Workspace::ReloadFile() {
 
     OpenRun next = NewRun(std::move(script));
     next.panels = panels();
-    next.is_reloaded = true;
+    next.is_introduced = true;  // An author who saves the file stays in the same mode and tab.
     if (const std::size_t page = SamePageIn(*next.run, script_run()); page > 1)
         next.run->jobs().ResumeAt(page);
     Load(std::move(next), Placement::kInPlace);
@@ -203,7 +205,7 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
 }
 
 void Workspace::OpenSandbox() {
-    if (SandboxIndex() < stack_.size()) return ReturnTo(SandboxIndex());
+    if (SandboxIndex() < stack_.size()) return ReturnToRun(SandboxIndex());
     // A lecturer comes back to the slide.
     const Placement placement =
         script_run().script().kind == RunKind::kLecture ? Placement::kOnTop : Placement::kAlone;

@@ -61,15 +61,15 @@ struct ActionFixture : HeadlessScreen {
         for (const Intent& intent : Frame()) intents.push_back(intent);
         std::vector<double> looks{ui.settings.user_ui_scale,
                                   ui.pointer_zoom,
-                                  static_cast<double>(ui.screen),
+                                  static_cast<double>(place().screen),
                                   static_cast<double>(ui.settings.theme),
                                   static_cast<double>(ui.settings.language),
                                   static_cast<double>(ui.settings.stage_view),
                                   static_cast<double>(ui.settings.dock_view),
-                                  static_cast<double>(ui.settings.custom_server_positions.size()),
+
                                   static_cast<double>(ui.settings.custom_server_positions.size())};
         for (const bool on :
-             {ui.settings.uses_classroom_names, ui.settings.reduced_motion, ui.in_present_mode,
+             {ui.settings.uses_classroom_names, ui.settings.reduced_motion, place().in_present_mode,
               ui.fullscreen, ui.swaps_screens, ui.show_state_machines, ui.show_disks,
               !ui.toast_text.empty(), ui.picture.menu_popup_opened, ui.picture.logs_show_progress,
               ui.is_screen_blank, ui.settings.uses_single_key_shortcuts, ui.captures_frame,
@@ -120,7 +120,9 @@ Effect ByKey(const ActionSpec& row, const KeyChord& chord) {
 }
 
 bool IsOnAtFirst(const ActionSpec& row) {
-    return IsOn(ActionFixture(&row).ui, row);
+    bool is_on = false;
+    ActionFixture(&row).Draw([&](const View& view) { is_on = IsOn(view, row); });
+    return is_on;
 }
 
 // Runs the action without any input device.
@@ -225,8 +227,8 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
     for (const char* const title :
          {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu", "History"}) {
         ActionFixture fixture;
-        const auto is_open = [&ui = fixture.ui] {
-            return ui.screen != Screen::kRun || !ui.dialogs.empty();
+        const auto is_open = [&] {
+            return fixture.place().screen != Screen::kRun || !fixture.ui.dialogs.empty();
         };
         fixture.Run(title);
         fixture.Frame();
@@ -270,7 +272,7 @@ TEST_CASE("keys: a symbol shortcut works with any modifier that the layout needs
 TEST_CASE("keys: escape closes one thing at a time, from the top, but never the full screen") {
     ActionFixture fixture;
     fixture.ui.pointer_zoom = 2;
-    fixture.ui.in_present_mode = true;
+    fixture.place().in_present_mode = true;
     fixture.ui.fullscreen = true;
     fixture.ui.Open(Dialog::kBranches);
     fixture.Frame();
@@ -278,10 +280,10 @@ TEST_CASE("keys: escape closes one thing at a time, from the top, but never the 
     CHECK_FALSE(fixture.ui.IsOpen(Dialog::kBranches));
     fixture.Press(ImGuiKey_Escape);
     CHECK(fixture.ui.pointer_zoom == 1);
-    CHECK(fixture.ui.in_present_mode);
+    CHECK(fixture.place().in_present_mode);
     fixture.Press(ImGuiKey_Escape);
     fixture.Press(ImGuiKey_Escape);
-    CHECK_FALSE(fixture.ui.in_present_mode);
+    CHECK_FALSE(fixture.place().in_present_mode);
     CHECK(fixture.Press(ImGuiKey_Escape) == Intents{Select{}});
     CHECK(fixture.ui.fullscreen);
     fixture.Press(ImGuiKey_Escape);

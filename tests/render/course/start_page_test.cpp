@@ -37,7 +37,7 @@ struct StartScreen : HeadlessScreen {
     StartScreen() {
         app_state.scenarios = kScenarios;
         app_state.topics = kCourse;
-        ui.Open(Screen::kStart);
+        Open(Screen::kStart);
         Frame();
         Frame();
     }
@@ -56,17 +56,17 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     CHECK(start.ShowsText("Start the course"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"first"}});
     start.ui.progress.completed_ids = {"first"};
-    start.ui.Open(Screen::kStart);
+    start.Open(Screen::kStart);
     start.Frame();
     CHECK(start.ShowsText("Up next: 2. A split vote"));
     start.ui.progress.MergePlace(7, {1, "second", 4});
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     start.app_state.script_path_or_id = "second";
     start.app_state.narration.page = 4;
-    start.ui.Open(Screen::kStart);
+    start.Open(Screen::kStart);
     start.Frame();
     CHECK(start.Press(ImGuiKey_Enter).empty());
-    CHECK(start.ui.screen == Screen::kRun);
+    CHECK(start.place().screen == Screen::kRun);
 }
 
 TEST_CASE("start page: it offers the lessons, the sandbox and the lectures, and folds the rest") {
@@ -99,7 +99,7 @@ TEST_CASE("start page: a restored run is resumed unchanged") {
     start.Frame();
     CHECK(start.ShowsText("Resume: My run"));
     CHECK(start.ClickRow("resume").empty());
-    CHECK(start.ui.screen == Screen::kRun);
+    CHECK(start.place().screen == Screen::kRun);
 }
 
 TEST_CASE("start page: a finished lesson has nothing to resume") {
@@ -123,8 +123,8 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
     for (int i = 0; i < 6; ++i) start.Press(ImGuiKey_DownArrow);
     CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
-    CHECK(start.ui.screen == Screen::kRun);
-    start.ui.Open(Screen::kStart);
+    CHECK(start.place().screen == Screen::kRun);
+    start.Open(Screen::kStart);
     start.Frame();
     CHECK(start.ClickRow("first") == Intents{OpenScenario{"first"}});
 }
@@ -169,7 +169,7 @@ TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it
     CHECK_FALSE(start.ShowsText("Help and tools"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{.path = "second", .script_line = 1}});
     start.Frame();
-    start.ui.Open(Screen::kStart);
+    start.Open(Screen::kStart);
     start.Frame();
     CHECK(start.ShowsText("Help and tools"));
 }
@@ -234,12 +234,12 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
 
 TEST_CASE("scenario list: scenarios are grouped by topic") {
     StartScreen screen;
-    screen.ui.Open(Screen::kRun);
-    screen.ui.Open(Screen::kScenarios);
+    screen.Open(Screen::kRun);
+    screen.Open(Screen::kScenarios);
     screen.Frame();
     screen.ClickRow("A");
     CHECK(screen.ClickRow("crash") == Intents{OpenScenario{.path = "crash", .is_on_top = true}});
-    CHECK(screen.ui.screen == Screen::kRun);
+    CHECK(screen.place().screen == Screen::kRun);
 }
 
 }  // namespace render::views::start_page_test

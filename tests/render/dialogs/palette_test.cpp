@@ -61,7 +61,7 @@ TEST_CASE("palette: an action's exact name comes before a command that it also s
 TEST_CASE("palette: it opens the mock exam") {
     OpenPalette palette("mock exam");
     palette.Enter();
-    CHECK(palette.ui.screen == Screen::kMockExam);
+    CHECK(palette.place().screen == Screen::kMockExam);
 }
 
 TEST_CASE("palette: in Chinese, the start of an action's English title is no invalid command") {

@@ -109,7 +109,7 @@ TEST_CASE("timeline: the label of an action has no script syntax") {
 TEST_CASE("bars: an injected bug is named on a phone and in present mode") {
     for (const bool presenting : {false, true}) {
         HeadlessScreen screen(presenting ? Vec2{1280, 720} : Vec2{390, 844});
-        screen.ui.in_present_mode = presenting;
+        screen.place().in_present_mode = presenting;
         screen.ui.settings.stage_view = ViewById("terms");
         screen.Frame();
         CHECK_FALSE(screen.ShowsText("Bug injected"));
@@ -131,10 +131,10 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###scenarios"});
-    CHECK(screen.ui.screen == Screen::kScenarios);
+    CHECK(screen.place().screen == Screen::kScenarios);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###course"});
-    CHECK(screen.ui.screen == Screen::kStart);
+    CHECK(screen.place().screen == Screen::kStart);
 }
 
 TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through the main menu") {
@@ -148,7 +148,7 @@ TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through 
             ClickInMenu(screen, "###actions", "Tools");
         }
         ClickInMenu(screen, "###tools-menu", "Model checker");
-        CHECK(screen.ui.screen == Screen::kModelChecker);
+        CHECK(screen.place().screen == Screen::kModelChecker);
         CHECK_FALSE(screen.ui.IsOpen(Dialog::kToolsMenu));
     }
 }

@@ -105,7 +105,7 @@ TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\npause S3\n", {raft::course::TargetKind::kServer, 2, 0});
     ClickItem(screen, screen.Layout().main_view, {"###edit-disk"});
-    CHECK(screen.ui.screen == Screen::kDiskEditor);
+    CHECK(screen.place().screen == Screen::kDiskEditor);
     CHECK(screen.ui.edited_disk_slot == 2);
 }
 

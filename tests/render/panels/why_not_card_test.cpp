@@ -60,9 +60,8 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     Settle(screen);  // The card has taken room from the logs.
     screen.Click(first + Vec2{60, 65});
     CHECK(screen.ui.why_not_goal == Goal{kApplied, raft::NodeId{2}, 2});
-    screen.Draw([](const View& view) {
-        ApplyToUiState(view.ui,
-                       std::get<UiIntent>(ParseTypedInput(view, "why not stable").intent.value()));
+    screen.Draw([&](const View& view) {
+        screen.Apply(std::get<UiIntent>(ParseTypedInput(view, "why not stable").intent.value()));
     });
     CHECK(screen.ui.why_not_goal == Goal{kStable});
 }

@@ -12,24 +12,26 @@ namespace render::views::ui_state_test {
 
 TEST_CASE("UI state: handles select, ask and toggle") {
     UiState ui;
-    ApplyToUiState(ui, Select{{raft::course::TargetKind::kServer, 2, 0}});
+    PlaceStack places(1);
+    ApplyToUiState(ui, places, Select{{raft::course::TargetKind::kServer, 2, 0}});
     CHECK(ui.picture.selected_target ==
           raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     CHECK_FALSE(ui.why_event_id.has_value());
-    ApplyToUiState(ui, AskWhy{42});
+    ApplyToUiState(ui, places, AskWhy{42});
     CHECK(ui.why_event_id == 42);
     CHECK(ui.scroll_to_why_event);
-    ApplyToUiState(ui, ToggleTheme{});
+    ApplyToUiState(ui, places, ToggleTheme{});
     CHECK(ui.settings.theme == ThemeKind::kDark);
-    ApplyToUiState(ui, ToggleTheme{});
+    ApplyToUiState(ui, places, ToggleTheme{});
     CHECK(ui.settings.theme == ThemeKind::kProjector);
-    ApplyToUiState(ui, ToggleTheme{});
+    ApplyToUiState(ui, places, ToggleTheme{});
     CHECK(ui.settings.theme == ThemeKind::kLight);
 }
 
 TEST_CASE("UI state: selecting an event asks why") {
     UiState ui;
-    ApplyToUiState(ui, Select{{raft::course::TargetKind::kEvent, 7, 0}});
+    PlaceStack places(1);
+    ApplyToUiState(ui, places, Select{{raft::course::TargetKind::kEvent, 7, 0}});
     CHECK(ui.why_event_id == 7);
 }
 
@@ -49,7 +51,7 @@ TEST_CASE(
         std::vector<Dialog> dialogs;
         for (int step = 0; step < 6; ++step) {
             if (step == 0 || rng.Below(6) == 0) {
-                ui.Open(shown = static_cast<Screen>(rng.Below(kScreenCount)));
+                screen.Open(shown = static_cast<Screen>(rng.Below(kScreenCount)));
                 if (shown == Screen::kStart) screens.resize(1);
                 screens.erase(std::ranges::find(screens, shown), screens.end());
                 screens.push_back(shown);
@@ -73,10 +75,10 @@ TEST_CASE(
             screen.Press(ImGuiKey_Escape);
         }
         REQUIRE(ui.dialogs.empty());
-        REQUIRE(ui.screen == shown);
+        REQUIRE(screen.place().screen == shown);
         for (screens.pop_back(); !screens.empty(); screens.pop_back()) {
             screen.Press(ImGuiKey_Escape);
-            REQUIRE(ui.screen == screens.back());
+            REQUIRE(screen.place().screen == screens.back());
         }
     }
 }

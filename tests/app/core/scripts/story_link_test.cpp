@@ -133,12 +133,11 @@ TEST_CASE("story link: a link that is too long for a QR code gives an error") {
     ui.settings.link_base_url = "https://example.org/";
     std::string script = "cluster 3\nsay \"Look.\"\n";
     const auto show_qr_code = [&] {
-        core::Run run(ScriptOf(script));
-        shell::ShareLink(run, shell::LinkMedium::kQrCode, ui);
+        shell::ShareLink(core::Workspace(ScriptOf(script)), shell::LinkMedium::kQrCode, ui);
     };
     show_qr_code();
     CHECK(ui.IsOpen(views::Dialog::kQrCode));
-    ui.CloseTop();
+    ui.CloseTopDialog();
     while (script.size() < 7000) script += "# " + std::to_string(raft::Fnv1a(script)) + "\n";
     show_qr_code();
     CHECK_FALSE(ui.IsOpen(views::Dialog::kQrCode));

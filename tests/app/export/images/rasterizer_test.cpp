@@ -205,7 +205,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
     core::Workspace workspace{core::LoadScript("first-election").value()};
     render::views::UiState ui;
-    ui.Open(render::views::Screen::kStart);
+    workspace.OpenScreen(render::views::Screen::kStart);
     for (int i = 0; i < kFrames; ++i) {
         // Adds many glyphs to the atlas.
         if (i == kFrames / 2) ui.settings.language = kChinese;

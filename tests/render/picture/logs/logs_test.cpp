@@ -110,7 +110,7 @@ TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector 
         CAPTURE(name);
         HeadlessScreen screen(size);
         screen.ui.settings.reduced_motion = true;
-        screen.ui.in_present_mode = is_presented;
+        screen.place().in_present_mode = is_presented;
         const FigureSettings settings{.given_log_length = 12};
         screen.app_state.figure_settings = &settings;
         screen.Play(

@@ -390,7 +390,7 @@ TEST_CASE("ring scene: in random runs, the seats stay, and each client has one c
         std::mt19937_64 random(seed);
         const std::uint64_t server_count = 3 + seed % 7;
         HeadlessScreen screen(seed % 3 == 0 ? Vec2{390, 844} : Vec2{1280, 720});
-        screen.ui.in_present_mode = seed % 3 == 1;
+        screen.place().in_present_mode = seed % 3 == 1;
         screen.ui.show_disks = seed % 5 == 4;
         std::string script = "cluster " + std::to_string(server_count) + "\nseed " +
                              std::to_string(seed) + "\nset client-retry on\n";
