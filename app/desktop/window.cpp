@@ -258,7 +258,7 @@ class WindowPlacer {
     void Follow(GLFWwindow* projector) {
         if (projector == nullptr && std::exchange(is_full_for_notes_, false))
             ui_.fullscreen = false;
-        if (std::exchange(ui_.swaps_screens, false)) Swap(projector);
+        if (ui_.pending_intents.Take<views::SwapScreens>()) Swap(projector);
         if (projector != nullptr && glfwGetWindowMonitor(projector) == nullptr &&
             HasSeveralMonitors())
             PlaceBoth(projector, SlideMonitor());

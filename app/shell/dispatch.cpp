@@ -103,7 +103,7 @@ struct Dispatcher {
     void Handle(views::Confirm /*intent*/) const {
         ui.Close(views::Dialog::kConfirmation);
         // Another question may replace this one while the intent is in use.
-        const views::Confirmation answered = ui.confirmation;
+        const views::Confirmation answered = ui.DialogState<views::Confirmation>();
         const views::AnyIntent& intent = answered.intent;
         std::visit(Dispatcher{workspace, ui, platform, true}, intent);
     }

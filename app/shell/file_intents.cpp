@@ -50,9 +50,8 @@ void EndExport(views::UiState& ui) {
 }
 
 void Ask(views::UiState& ui, views::Confirmation confirmation) {
-    ui.confirmation = std::move(confirmation);
     ui.is_screen_blank = false;
-    ui.Open(views::Dialog::kConfirmation);
+    ui.Open(std::move(confirmation));
 }
 
 void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& path,
@@ -201,7 +200,8 @@ void AdvanceExport(Workspace& workspace, views::UiState& ui) {
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
     EndExport(ui);
     // That question says that the export is still running.
-    if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
+    if (ui.DialogState<views::Confirmation>().intent.Is<views::Quit>())
+        ui.Close(views::Dialog::kConfirmation);
 }
 
 std::string ExportScriptPath(const std::string& stem, views::UiState& ui) {

@@ -272,7 +272,7 @@ void MainLoop::Draw() {
     zoom_.AnimateTowards(ui_.pointer_zoom, static_cast<float>(elapsed) / 1e6F,
                          ui_.settings.reduced_motion);
     // The frame in which the user asks for a screenshot may still show a menu.
-    const bool is_captured = ui_.captures_frame;
+    const bool is_captured = ui_.screenshot.has_value();
     Frame(elapsed, 0);
     input_sequencer_.OnFrameDrawn();
     // If the pointer has left the window, use its last position.
@@ -290,10 +290,9 @@ void MainLoop::Draw() {
 }
 
 void MainLoop::SaveScreenshot(views::PixelSize size) {
-    ui_.captures_frame = false;
+    const bool is_copied = std::exchange(ui_.screenshot, std::nullopt)->is_copied;
     if (!platform_.save_screenshot) return;
-    const std::string path =
-        ui_.copies_captured_frame ? "" : workspace_.run().document().SuggestedPath(".png");
+    const std::string path = is_copied ? "" : workspace_.run().document().SuggestedPath(".png");
     const Result<Done> saved = platform_.save_screenshot(size, path);
     const raft::LocalizedText message =
         !saved.ok()    ? saved.error()

@@ -32,10 +32,10 @@ static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
         return;
     }
     const int width = qrcodegen_getSize(code.data());
-    ui.qr_code = views::QrCode{.width = static_cast<std::size_t>(width)};
+    views::QrCode modules{.width = static_cast<std::size_t>(width)};
     for (int i = 0; i < width * width; ++i)
-        ui.qr_code.is_dark.push_back(qrcodegen_getModule(code.data(), i % width, i / width));
-    ui.Open(views::Dialog::kQrCode);
+        modules.is_dark.push_back(qrcodegen_getModule(code.data(), i % width, i / width));
+    ui.Open(std::move(modules));
 }
 
 // Shows or copies `link`, with the display settings. Puts `copied_message`, or an error, in

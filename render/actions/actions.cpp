@@ -95,7 +95,9 @@ ActionSpec DialogAction(MsgId title, MsgId description, std::vector<KeyChord> ch
     const auto is_on = [=](const View& view) { return view.ui.top_dialog() == dialog; };
     const auto toggle = [=](const View& view) {
         if (is_on(view)) return view.ui.Close(dialog);
-        view.ui.requested_dialog = dialog;
+        if (dialog == Dialog::kOpen && view.app_state.choose_file)
+            return view.app_state.choose_file();
+        view.ui.Open(dialog);
     };
     ActionSpec spec = MakeAction(title, description, std::move(chords), toggle, {}, is_on);
     spec.id = id;
@@ -272,28 +274,17 @@ std::vector<ActionSpec> QrCodeActions() {
                                                {}, show, disabled_reason))};
 }
 
-void RequestScreenshot(UiState& ui, bool is_copied) {
-    for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
-                              Dialog::kShareMenu, Dialog::kSpeedMenu})
-        ui.Close(menu);
-    ui.picture.menu_target = {};
-    ui.captures_frame = true;
-    ui.copies_captured_frame = is_copied;
-}
-
 std::vector<ActionSpec> ScreenshotActions() {
-    const auto save = [](const View& view) { RequestScreenshot(view.ui, /*is_copied=*/false); };
-    const auto copy = [](const View& view) { RequestScreenshot(view.ui, /*is_copied=*/true); };
     const auto why_no_copy = [](const View& view) {
         return Unless(view.app_state.can_copy_images, _("Not available on this system."));
     };
     return {
         WithId(Action::kScreenshot,
                MakeAction(_("Take a screenshot"), _("Save the window as a PNG image."),
-                          {Global(ImGuiKey_F8)}, save)),
+                          {Global(ImGuiKey_F8)}, PostsIntent(TakeScreenshot{}))),
         WithId(Action::kCopyImage,
                MakeAction(_("Copy image"), _("Copy a screenshot of the window to the clipboard."),
-                          {}, copy, why_no_copy))};
+                          {}, PostsIntent(TakeScreenshot{.is_copied = true}), why_no_copy))};
 }
 
 std::vector<ActionSpec> RecordingActions() {
@@ -400,11 +391,10 @@ ActionSpec SwapScreensAction() {
                       _("Available in the desktop program with two screens, in full screen or in "
                         "the presenter view."));
     };
-    return WithId(
-        Action::kSwapScreens,
-        MakeAction(
-            _("Swap screens"), _("Move the slide, or the full-screen window, to the other screen."),
-            {}, [](const View& view) { view.ui.swaps_screens = true; }, disabled_reason));
+    return WithId(Action::kSwapScreens,
+                  MakeAction(_("Swap screens"),
+                             _("Move the slide, or the full-screen window, to the other screen."),
+                             {}, PostsIntent(SwapScreens{}), disabled_reason));
 }
 
 ActionSpec CaptionAction() {
@@ -460,7 +450,7 @@ std::vector<ActionSpec> ViewActions() {
                                    [&handler](const View& view) {
                                        if (!Shows(view.ui, ViewById("rules")))
                                            IntoDock(view, ViewById("rules"));
-                                       view.ui.rule_handler_id = handler.id;
+                                       view.PostIntent(ShowRuleHandler{handler.id});
                                        view.ui.needs_another_frame = true;
                                    }));
     }

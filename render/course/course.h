@@ -42,7 +42,6 @@ void DrawExampleStrip(const View& view, Rect& area);
 // Draws the whole screen while `View::OnSlide` holds: the title, the picture and the text.
 void DrawSlidePage(const View& view, Vec2 screen);
 // The dialog that shows all slides, and goes to the one that is chosen.
-void OpenSlideOverview(const View& view);
 void DrawSlideOverview(const View& view, Vec2 screen);
 // Draws the points of a text slide, or the view that the slide names. Returns false, drawing
 // nothing, if the page has neither. The view is scaled to `area`, but not below `min_scale`, which

@@ -46,15 +46,15 @@ void StartNewExam(const View& view) {
     const std::vector<std::string> lessons = MockExamLessons(view);
     // The frame count differs between any two visits, but not between runs of a test.
     const auto frame = static_cast<std::uint64_t>(ImGui::GetFrameCount());
-    ui.mock_exam = raft::course::MakeMockExam(std::uint64_t{ui.today} << 32U | frame, lessons);
-    ui.progress.exam = {
-        .time = ui.progress.Tick(), .seed = ui.mock_exam.seed, .lesson_numbers = lessons};
+    MockExam& exam = ui.view_state.Of<MockExam>();
+    exam = raft::course::MakeMockExam(std::uint64_t{ui.today} << 32U | frame, lessons);
+    ui.progress.exam = {.time = ui.progress.Tick(), .seed = exam.seed, .lesson_numbers = lessons};
 }
 
 // Takes over the exam that an earlier visit or another tab has begun, and the answers given there.
 void FollowSavedExam(const View& view) {
     UiState& ui = view.ui;
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     const auto& saved = ui.progress.exam;
     if (saved.time == 0) return exam.questions.empty() ? StartNewExam(view) : void();
     const bool is_new = exam.questions.empty() || exam.seed != saved.seed;
@@ -74,7 +74,7 @@ void FollowSavedExam(const View& view) {
 }
 
 void ToggleChoice(UiState& ui, std::size_t choice) {
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     exam.Toggle(choice);
     std::uint64_t mask = 0;
     for (std::size_t i = 0; i < exam.selected_choices[exam.page_index].size(); ++i)
@@ -84,7 +84,7 @@ void ToggleChoice(UiState& ui, std::size_t choice) {
 }
 
 void SubmitExam(UiState& ui) {
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     exam.is_submitted = true;
     exam.page_index = exam.questions.size();
     ui.progress.exam.score = exam.Score();
@@ -295,7 +295,7 @@ void WarnOfSkippedQuestions(Form& form, const MockExam& exam) {
 
 // Goes to the next question or to the score, and from there to the first question.
 void TurnExamPage(UiState& ui) {
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     if (WouldSubmitIncomplete(exam)) return;
     if (IsAtLastOpenQuestion(exam)) return SubmitExam(ui);
     exam.page_index = (exam.page_index + 1) % (exam.questions.size() + 1);
@@ -306,7 +306,7 @@ void DescribeExam(Form& form) {
         std::size_t index = 0;
     };
     UiState& ui = form.view.ui;
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     const std::size_t count = exam.questions.size();
     const bool shows_score = exam.page_index == count;
     if (std::exchange(form.view.ViewState<ShownPage>().index, exam.page_index) != exam.page_index)
@@ -335,7 +335,7 @@ void DescribeExam(Form& form) {
 }
 
 void HandleExamKeys(UiState& ui) {
-    MockExam& exam = ui.mock_exam;
+    MockExam& exam = ui.view_state.Of<MockExam>();
     const auto any_pressed = [](std::initializer_list<ImGuiKey> keys) {
         return std::ranges::any_of(keys,
                                    [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); });

@@ -224,7 +224,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     // A side run has no other control for its steps.
     const bool is_needed =
         view.app_state.narration.has_left_page() || view.place().shows_title_slide || is_pointing;
-    if (!view.shows_controls || view.ui.captures_frame || !(is_shown || is_needed)) return;
+    if (!view.shows_controls || view.ui.screenshot || !(is_shown || is_needed)) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};
@@ -304,6 +304,7 @@ void DrawSideRunCaption(View view, Rect box, Vec2 screen) {
 // ---- The overview ----
 
 struct OverviewState {
+    static constexpr Dialog kDialog = Dialog::kAllSlides;
     std::optional<std::size_t> selected_number{};  // At first, the slide that is shown.
     std::size_t first_number = 0;                  // Of the slide in the top left corner.
     // Slides before this one have been drawn. Preparing them all at once would stall the window.
@@ -518,11 +519,6 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     DrawSlideControls(view, screen);
 }
 
-void OpenSlideOverview(const View& view) {
-    view.ScriptViewState<OverviewState>() = {};
-    view.ui.Open(Dialog::kAllSlides);
-}
-
 void DrawSlideOverview(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     // A reload can lead to a script without slides.
@@ -530,7 +526,7 @@ void DrawSlideOverview(const View& view, Vec2 screen) {
         view.PostIntent(SetPresentMode{false});
         return view.ui.Close(Dialog::kAllSlides);
     }
-    OverviewState& state = view.ScriptViewState<OverviewState>();
+    OverviewState& state = view.ui.DialogState<OverviewState>();
     if (!state.selected_number)
         state.selected_number = view.place().shows_title_slide ? 0 : view.app_state.narration.page;
     // The titles in the small slides may not be legible.

@@ -13,6 +13,7 @@
 
 #include "raft/base/text.h"
 #include "raft/course/catalog/scenario.h"
+#include "raft/course/practice/exam.h"
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/history/script_runner.h"

@@ -24,7 +24,11 @@ constexpr float kRowHeight = 28;
 
 struct BranchState {
     std::array<char, 61> name{};  // The branch name being typed; NUL-terminated.
-    std::string bookmark_name{};  // That of a new bookmark.
+};
+
+struct NewBookmark {
+    static constexpr Dialog kDialog = Dialog::kBookmark;
+    std::optional<std::string> name{};
 };
 
 // ---- The list of branches and bookmarks ----
@@ -240,7 +244,7 @@ void DrawAddBookmark(const View& view, float width) {
     BranchRow row(view, width);
     if (row.RowButton("###add-bookmark", 0)) {
         view.ui.Close(Dialog::kBranches);
-        OpenBookmarkDialog(view);
+        view.ui.Open(Dialog::kBookmark);
     }
     row.DrawLeadingIcon(Icon::kPlus, theme.accent);
     row.DrawLabel(view.Say(_("Add a bookmark")),
@@ -286,14 +290,11 @@ void DrawBranchList(const View& view, Vec2 screen) {
 
 // ---- A new bookmark ----
 
-void OpenBookmarkDialog(const View& view) {
-    view.ViewState<BranchState>().bookmark_name = TimeText(view.cluster.now());
-    view.ui.Open(Dialog::kBookmark);
-}
-
 void DrawBookmarkDialog(const View& view, Vec2 /*screen*/) {
     using raft::sim::kNameLengthMax;
-    std::string& name = view.ViewState<BranchState>().bookmark_name;
+    auto& bookmark = view.ui.DialogState<NewBookmark>();
+    if (!bookmark.name) bookmark.name = TimeText(view.cluster.now());
+    std::string& name = *bookmark.name;
     bool is_confirmed = false;
     const auto describe = [&](Form& form) {
         const auto is_too_long = [&] { return raft::Utf8Chars(name).size() > kNameLengthMax; };
@@ -348,7 +349,7 @@ void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
 }
 
 void DrawConfirmation(const View& view, Vec2 /*screen*/) {
-    const Confirmation& question = view.ui.confirmation;
+    const Confirmation& question = view.ui.DialogState<Confirmation>();
     // The second click of a double click on a Save button below is no answer.
     const auto confirm = [&] {
         if (!IsRepeatedClick()) view.PostIntent(Confirm{});
@@ -357,10 +358,9 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
         {"###confirm", question.button_label, confirm},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
     const auto save = [&] {
-        view.ui.Close(Dialog::kConfirmation);
         view.Open(Screen::kRun);
         view.PostIntent(ResumeRun{question.run_to_save});
-        view.ui.requested_dialog = Dialog::kSave;
+        view.ui.Open(Dialog::kSave);
     };
     if (question.run_to_save != 0)
         buttons.insert(buttons.begin() + 1, {"###save-run", _("Save as a script"), save});

@@ -142,7 +142,7 @@ void AddPropertyList(Form& form, Property selected_property) {
                       .ink = InkOf(status.tone),
                       .is_current = property == selected_property,
                       .is_compact = true}))
-            view.ui.evidence_property = property;
+            view.ui.DialogState<Evidence>().property = property;
     }
     form.EndSplit();
 }
@@ -189,10 +189,10 @@ void AddInjectedBugs(Form& form, bool violated) {
 void DescribeEvidence(Form& form) {
     const View& view = form.view;
     // The selection may stem from a run that checked more.
-    if (static_cast<std::size_t>(view.ui.evidence_property) >=
-        raft::sim::PropertyCountOf(view.cluster))
-        view.ui.evidence_property = Property::kElectionSafety;
-    const Property property = view.ui.evidence_property;
+    Property& selected = view.ui.DialogState<Evidence>().property;
+    if (static_cast<std::size_t>(selected) >= raft::sim::PropertyCountOf(view.cluster))
+        selected = Property::kElectionSafety;
+    const Property property = selected;
     const PropertyStatement& statement = PropertyStatementOf(property);
     AddPropertyList(form, property);
     form.Heading(raft::NamesOf(property));

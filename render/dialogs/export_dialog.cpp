@@ -1261,7 +1261,14 @@ class ExportSheet {
 
 }  // namespace
 
-void OpenExportDialog(const View& view) {
+struct ExportProposal {
+    static constexpr Dialog kDialog = Dialog::kExport;
+    bool is_made = false;
+};
+
+// Fills in the fields, once each time that the dialog opens.
+static void ProposeExport(const View& view) {
+    if (std::exchange(view.ui.DialogState<ExportProposal>().is_made, true)) return;
     if (!view.ui.export_progress) {
         ProposeExportContent(view);
         ProposeExportPath(view);
@@ -1270,13 +1277,13 @@ void OpenExportDialog(const View& view) {
     // The window's settings, such as its server names, may have changed.
     view.ScriptViewState<ExportRange>().previewed_request.reset();
     view.ScriptViewState<SummaryExport>().range.previewed_request.reset();
-    view.ui.Open(Dialog::kExport);
     // Pause, so that the figure shows the current time.
     if (view.app_state.playing) view.PostIntent(Pause{});
 }
 
 void OpenExportDialogForLogs(const View& view, bool is_page_width) {
-    OpenExportDialog(view);
+    view.ui.Open(Dialog::kExport);
+    ProposeExport(view);
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     dialog.content = ExportContent::kFigure;
     dialog.figure.views = {ViewById("logs")};
@@ -1284,6 +1291,7 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
 }
 
 void DrawExportDialog(const View& view, Vec2 /*screen*/) {
+    ProposeExport(view);
     ShowDialog(view, {.id = "###export-sheet", .title = _("Export"), .width = 1520, .height = 820},
                [](Form& form) { ExportSheet(form).Describe(); });
 }

@@ -36,9 +36,13 @@ struct FolderBrowser {
 
 struct FileDialogs {
     FolderBrowser open{};
-    FolderBrowser save{};
     FolderBrowser browse{};
     bool has_chosen = false;  // `browse` has a path that `BrowseButton` is yet to take.
+};
+
+struct SaveDialog {
+    static constexpr Dialog kDialog = Dialog::kSave;
+    std::optional<FolderBrowser> browser{};
 };
 
 FolderBrowser BrowserAt(const files::path& path, const std::string& extension) {
@@ -148,16 +152,11 @@ void DrawOpenDialog(const View& view, Vec2 /*screen*/) {
     ShowDialog(view, {"###open", _("Open file"), 528, 460}, DescribeOpenDialog);
 }
 
-void OpenSaveDialog(const View& view) {
-    view.ViewState<FileDialogs>().save =
-        BrowserAt(view.app_state.default_save_path(".raft", ""), ".raft");
-    view.ui.Open(Dialog::kSave);
-}
-
 void DrawSaveDialog(const View& view, Vec2 /*screen*/) {
-    FolderBrowser& browser = view.ViewState<FileDialogs>().save;
-    if (AskForPath(view, _("Save as a script"), _("Save"), browser))
-        view.PostIntent(SaveScript{browser.path(view)});
+    std::optional<FolderBrowser>& browser = view.ui.DialogState<SaveDialog>().browser;
+    if (!browser) browser = BrowserAt(view.app_state.default_save_path(".raft", ""), ".raft");
+    if (AskForPath(view, _("Save as a script"), _("Save"), *browser))
+        view.PostIntent(SaveScript{browser->path(view)});
 }
 
 void BrowseButton(Form& form, std::string& path, const std::string& extension) {
@@ -172,7 +171,7 @@ void BrowseButton(Form& form, std::string& path, const std::string& extension) {
     dialogs.browse = BrowserAt(path, extension);
     if (std::error_code error; !files::is_directory(dialogs.browse.folder, error))
         dialogs.browse.folder = files::path(view.app_state.default_save_path("", "")).parent_path();
-    view.ui.requested_dialog = Dialog::kBrowse;
+    view.ui.Open(Dialog::kBrowse);
 }
 
 void DrawBrowseDialog(const View& view, Vec2 /*screen*/) {

@@ -103,7 +103,7 @@ class PaletteRows {
     // Adds the most recently typed commands.
     void AddRecent() {
         constexpr std::size_t kRecentCommandsMax = 3;
-        const auto& history = view_.ui.command_history;
+        const auto& history = view_.ViewState<CommandHistory>().lines;
         for (std::size_t i = 0; i < std::min(history.size(), kRecentCommandsMax); ++i) {
             const std::string& text = history[history.size() - 1 - i];
             rows_.push_back({.kind_label = _("run"),
@@ -320,13 +320,19 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     if (const auto* command = row.intent->As<raft::sim::Command>()) {
         text = raft::sim::Print(*command);
     }
-    std::vector<std::string>& history = ui.command_history;
+    std::vector<std::string>& history = view.ViewState<CommandHistory>().lines;
     if (!text.empty()) history.push_back(std::move(text));
     if (history.size() > kRememberedMax) history.erase(history.begin());
     view.PostIntent(*row.intent);
 }
 
 // ---- The text field ----
+
+void TakeInitialText(const View& view, Palette& palette) {
+    const auto explain = view.ui.pending_intents.Take<Explain>();
+    if (explain && !explain->palette_text.empty())
+        palette.pending_completion = explain->palette_text;
+}
 
 // The user data of the field's callback.
 struct PaletteTyping {
@@ -533,8 +539,7 @@ void DescribePalette(Form& form) {
     const View& view = form.view;
     auto& palette = view.ViewState<Palette>();
     if (form.is_new()) palette = {};
-    if (!view.ui.palette_initial_text.empty())
-        palette.pending_completion = std::exchange(view.ui.palette_initial_text, {});
+    TakeInitialText(view, palette);
     // app/web/html.js reports the keys that are pressed in the field.
     const HtmlInput& input = view.ViewState<HtmlPage>().input;
     const std::string key = input.key == "palette key" ? input.value : "";
@@ -580,8 +585,7 @@ void DrawPalette(const View& view, Vec2 screen) {
     const Vec2 at{screen.x / 2, screen.y * 0.08F};
     if (!BeginDialog(view, "###palette", at, {0.5F, 0}, size)) ui.Close(Dialog::kPalette);
     if (ImGui::IsWindowAppearing()) palette = {};
-    if (!ui.palette_initial_text.empty())
-        palette.pending_completion = std::exchange(ui.palette_initial_text, {});
+    TakeInitialText(view, palette);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
     const Rect inner{corner, corner + size - Vec2{2, 2} * theme.spacing.large};
     const Rect field{inner.min, {inner.max.x, inner.min.y + 38 * theme.scale}};

@@ -11,7 +11,7 @@ namespace render::views {
 void DrawQrCodeDialog(const View& view, Vec2 screen) {
     constexpr std::size_t kQuietZoneModules = 4;  // The margin that ISO/IEC 18004 requires.
     const Theme& theme = view.theme;
-    const QrCode& code = view.ui.qr_code;
+    const QrCode& code = view.ui.DialogState<QrCode>();
     const float title_height = theme.font_size.title + theme.spacing.medium;
     const float room = std::min(screen.x, screen.y - title_height) -
                        2 * (theme.spacing.large + theme.spacing.small);

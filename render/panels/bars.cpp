@@ -575,8 +575,7 @@ class TopBar {
             } else if (!pill.property) {
                 ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
             } else if (should_open) {
-                ui.evidence_property = *pill.property;
-                ui.Open(Dialog::kEvidence);
+                ui.Open(Evidence{*pill.property});
             }
         }
         TooltipForLastItem(view_, pill.tooltip.c_str());
@@ -927,7 +926,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
 }
 
 void DrawSaveFailure(const View& view, Vec2 screen) {
-    if (view.app_state.save_error.empty() || !view.shows_controls || view.ui.captures_frame ||
+    if (view.app_state.save_error.empty() || !view.shows_controls || view.ui.screenshot ||
         HtmlLayoutOf(view) != HtmlLayout::kDrawn ||
         view.ViewState<TopBarState>().frame_number == ImGui::GetFrameCount())
         return;

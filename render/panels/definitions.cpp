@@ -54,16 +54,13 @@ bool HandleTermInput(const View& view, const Definition& term, bool is_tab_stop)
         press_time = io.MouseClickedTime[0];
     const bool clicked = hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) && has_press &&
                          press_time == io.MouseClickedTime[0];
-    if (clicked || focus.activated) {
-        view.ui.definition = term;
-        view.ui.Open(Dialog::kDefinition);
-    }
+    if (clicked || focus.activated) view.ui.Open(term);
     // A finger leaves the pointer where it last touched the screen.
     const bool is_pointed_at =
         focus.focused || (hovered && view.shows_tooltips && !view.ui.is_touch_input);
     if (is_pointed_at) TermsOfThisFrame(view).hovered_term = term;
-    return is_pointed_at ||
-           (view.ui.IsOpen(Dialog::kDefinition) && view.ui.definition.anchor == rect);
+    return is_pointed_at || (view.ui.IsOpen(Dialog::kDefinition) &&
+                             view.ui.DialogState<Definition>().anchor == rect);
 }
 
 // Undoes the wrapping, so that a term is found across a line break. `line_offsets` gets each line's
@@ -162,7 +159,7 @@ Rect DrawDefinitionCard(const View& view, Canvas& canvas, const Definition& term
 
 // Shows the definition above an HTML lesson.
 static void ShowDefinitionAsForm(const View& view) {
-    const GlossaryEntry& entry = *view.ui.definition.entry;
+    const GlossaryEntry& entry = *view.ui.DialogState<Definition>().entry;
     const Language language = view.ui.settings.language;
     ShowDialog(view, {"###definition", TermTitle(entry, language), 440}, [&](Form& form) {
         form.Paragraph(entry.definition);
@@ -181,7 +178,7 @@ static void ShowDefinitionAsForm(const View& view) {
 void DrawDefinition(const View& view, Vec2 screen_size) {
     if (view.ViewState<HtmlPage>().has_dialog) return ShowDefinitionAsForm(view);
     const Theme& theme = view.theme;
-    const Definition& term = view.ui.definition;
+    const Definition& term = view.ui.DialogState<Definition>();
     // The window covers the screen, so that the tap that closes the card does nothing else.
     ImGui::SetNextWindowPos({0, 0});
     ImGui::SetNextWindowSize(ToImgui(screen_size));
@@ -296,8 +293,7 @@ void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
         if (html.OpenControl("a", "term " + entry->word.english(),
                              {{"href", "#" + (lesson != nullptr ? lesson->id : "")},
                               {"title", entry->definition.In(view.ui.settings.language)}})) {
-            view.ui.definition = {entry};
-            view.ui.Open(Dialog::kDefinition);
+            view.ui.Open(Definition{entry});
         }
         html.Text(text.substr(begin, length));
         html.Close();

@@ -280,11 +280,12 @@ void DrawEventLines(const View& view, std::span<const EventLine* const> lines, c
     const auto is_asked_event = [&](const EventLine& line) {
         return ui.why_event_id == line.event.id;
     };
+    const bool is_just_asked = ui.pending_intents.Take<AskWhy>().has_value();
     bool scrolled_to_event = false;
     EventRows rows(view, body, text_width, theme.font_size.small);
     const auto draw = [&](const EventLine& line, const std::string& text) {
         const FontKind font = line.tone != Tone::kPlain ? FontKind::kSemiBold : FontKind::kRegular;
-        const bool scrolls = ui.scroll_to_why_event && is_asked_event(line);
+        const bool scrolls = is_just_asked && is_asked_event(line);
         scrolled_to_event = scrolled_to_event || scrolls;
         const auto box =
             rows.Add(line.event.id, text, font, Select{{TargetKind::kEvent, line.event.id, 0}},
@@ -304,8 +305,6 @@ void DrawEventLines(const View& view, std::span<const EventLine* const> lines, c
             if (is_expanded) draw(grouped_line, grouped_line.sentence);
         }
     }
-    // Give up if the event is no longer in the list.
-    ui.scroll_to_why_event = false;
     if (at_newest && !scrolled_to_event && view.export_canvas == nullptr) ImGui::SetScrollHereY(1);
 }
 

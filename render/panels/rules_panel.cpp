@@ -479,9 +479,8 @@ void DrawRules(const View& view, const Rect& area) {
     if (view.app_state.narration.is_open_question)
         return DrawHiddenByQuestion(view, "###rules", area);
     RulesPanelState& state = view.ScriptViewState<RulesPanelState>();
-    if (!view.ui.rule_handler_id.empty()) {
-        state.browsed_handler =
-            raft::explain::FindRuleHandler(std::exchange(view.ui.rule_handler_id, {}));
+    if (const auto show = view.ui.pending_intents.Take<ShowRuleHandler>()) {
+        state.browsed_handler = raft::explain::FindRuleHandler(show->id);
         state.trace_key.reset();
     }
     BeginPanel("###rules", area, view.theme.panel_fill);

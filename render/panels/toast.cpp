@@ -40,7 +40,7 @@ bool CoversDialog(const View& view, const Rect& box) {
 }  // namespace
 
 std::string ToastText(const View& view) {
-    if (view.ui.captures_frame) return "";
+    if (view.ui.screenshot) return "";
     if (!view.ui.toast_text.empty()) return view.ui.toast_text;
     // The caption shows the results of requests, unless it has no room or a page takes its place.
     // It never shows a file path. The export dialog shows its own result.

@@ -20,8 +20,7 @@ void DrawBlankScreen(UiState& ui) {
 }
 
 bool DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
-    if (ui.recording_state == Recording::kOff || ui.is_screen_blank || ui.captures_frame)
-        return false;
+    if (ui.recording_state == Recording::kOff || ui.is_screen_blank || ui.screenshot) return false;
     const Theme& theme = context.theme;
     const bool is_saving = ui.recording_state == Recording::kSaving;
     const std::string text =

@@ -108,7 +108,7 @@ bool DrawPresenterClocks(const UiContext& context, UiState& ui, const Rect& row,
     if (ui.can_swap_screens &&
         TextLink(context, "###swap-screens", _("Swap screens").In(language), swap_at, small)
             .clicked)
-        ui.swaps_screens = true;
+        ui.pending_intents.Put(SwapScreens{});
     return TextLink(context, "###reset", _("Reset").In(language), at, small).clicked;
 }
 

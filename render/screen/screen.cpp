@@ -390,68 +390,53 @@ View WithoutControlsIfBare(View view) {
     return view;
 }
 
-void OpenFileDialog(const View& view) {
-    if (view.app_state.choose_file) return view.app_state.choose_file();
-    view.ui.Open(Dialog::kOpen);
-}
+using DrawDialog = void (*)(const View&, Vec2 screen);
 
-struct DialogFunctions {
-    void (*draw)(const View&, Vec2 screen) = nullptr;
-    void (*open)(const View&) = nullptr;  // Fills in its fields and opens it; null if it has none.
-};
-
-DialogFunctions FunctionsOf(Dialog dialog) {
+DrawDialog DialogFunctionOf(Dialog dialog) {
     switch (dialog) {
         case Dialog::kPalette:
-            return {DrawPalette};
+            return DrawPalette;
         case Dialog::kMainMenu:
         case Dialog::kToolsMenu:
         case Dialog::kShareMenu:
-            return {DrawTopMenu};
+            return DrawTopMenu;
         case Dialog::kSpeedMenu:
-            return {DrawSpeedMenu};
+            return DrawSpeedMenu;
         case Dialog::kOptions:
-            return {DrawOptionsDialog};
+            return DrawOptionsDialog;
         case Dialog::kOpen:
-            return {DrawOpenDialog, OpenFileDialog};
+            return DrawOpenDialog;
         case Dialog::kRecentWork:
-            return {DrawRecentWork};
+            return DrawRecentWork;
         case Dialog::kSettings:
-            return {DrawSettingsDialog};
+            return DrawSettingsDialog;
         case Dialog::kHelp:
-            return {DrawHelpDialog};
+            return DrawHelpDialog;
         case Dialog::kLegend:
-            return {DrawLegendDialog};
+            return DrawLegendDialog;
         case Dialog::kEvidence:
-            return {DrawEvidence};
+            return DrawEvidence;
         case Dialog::kBranches:
         case Dialog::kRenameBranch:
-            return {DrawBranchList};
+            return DrawBranchList;
         case Dialog::kBookmark:
-            return {DrawBookmarkDialog, OpenBookmarkDialog};
+            return DrawBookmarkDialog;
         case Dialog::kSave:
-            return {DrawSaveDialog, OpenSaveDialog};
+            return DrawSaveDialog;
         case Dialog::kBrowse:
-            return {DrawBrowseDialog};
+            return DrawBrowseDialog;
         case Dialog::kExport:
-            return {DrawExportDialog, OpenExportDialog};
+            return DrawExportDialog;
         case Dialog::kQrCode:
-            return {DrawQrCodeDialog};
+            return DrawQrCodeDialog;
         case Dialog::kAllSlides:
-            return {DrawSlideOverview, OpenSlideOverview};
+            return DrawSlideOverview;
         case Dialog::kDefinition:
-            return {DrawDefinition};
+            return DrawDefinition;
         case Dialog::kConfirmation:
-            return {DrawConfirmation};
+            return DrawConfirmation;
     }
     RAFT_CHECK(false);
-}
-
-void OpenRequestedDialog(const View& view) {
-    const std::optional<Dialog> dialog = std::exchange(view.ui.requested_dialog, std::nullopt);
-    if (!dialog) return;
-    if (const auto open = FunctionsOf(*dialog).open) return open(view);
-    view.ui.Open(*dialog);
 }
 
 DrawView ScreenFunctionOf(Screen screen) {
@@ -527,7 +512,7 @@ void DrawDialogs(const View& view, Vec2 screen) {
     const bool is_asking = view.ui.top_dialog() == Dialog::kConfirmation;
     if (view.app_state.damaged_file_error != nullptr && !is_asking)
         return DrawDamagedFileDialog(view, screen);
-    if (const auto top = view.ui.top_dialog()) FunctionsOf(*top).draw(view, screen);
+    if (const auto top = view.ui.top_dialog()) DialogFunctionOf (*top)(view, screen);
     if (!is_asking) DrawJobDialog(view, screen);
 }
 
@@ -626,7 +611,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
                  ui,
                  intents};
     UpdateTooltipTimer(ui);
-    const bool shows_tooltips = ui.tooltip_seconds_left > 0 && !ui.captures_frame;
+    const bool shows_tooltips = ui.tooltip_seconds_left > 0 && !ui.screenshot;
     // Panels below a dialog show no tooltips.
     context.shows_tooltips = shows_tooltips && ui.dialogs.empty() && !IsJobActive(context) &&
                              app_state.damaged_file_error == nullptr;
@@ -635,7 +620,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         DrawExportedFrame(context, size);
         return intents;
     }
-    OpenRequestedDialog(context);
     FollowWhyNot(context);
     // A page has no control that would show the caption again. An export has its own setting.
     if (context.ShowsPageText() && !ui.is_screenshot &&
@@ -658,19 +642,20 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);
     if (!is_in_demo_menu) HandleKeys(context);
-    OpenRequestedDialog(context);
     WriteHtmlPage(context);
     ImGui::End();
 
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
+    const std::optional<Dialog> drawn_dialog = ui.top_dialog();
     DrawDialogs(context, size);
     EndHtmlPage(context);
     DrawHoveredDefinition(context, size);
     DrawToast(context, ToastPanel(context));
     DrawSaveFailure(context, size);
     ui.keyboard_focus.EndFrame(theme);
-    ui.needs_another_frame = ui.needs_another_frame || ui.requested_dialog;
+    // One dialog has opened another.
+    if (ui.top_dialog() != drawn_dialog) ui.needs_another_frame = true;
     return intents;
 }
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <variant>
 #include <vector>
@@ -328,11 +329,28 @@ struct ShowRules {
     bool operator==(const ShowRules&) const = default;
 };
 
+// Shows this handler of raft/explain/rules/rules.h in the Rules panel, once that is visible.
+struct ShowRuleHandler {
+    std::string_view id{};
+
+    bool operator==(const ShowRuleHandler&) const = default;
+};
+
+// Saves the next frame as an image, without menus.
+struct TakeScreenshot {
+    bool is_copied = false;  // It goes to the clipboard, and not to a file.
+
+    bool operator==(const TakeScreenshot&) const = default;
+};
+
+struct SwapScreens {};  // Moves the slide, or the full-screen window, to the other monitor.
+
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
 using UiIntent = std::variant<OpenScreen, SetPresentMode, ShowAllPanels, Select, AskWhy, ShowWhyNot,
                               ShowBranches, ShowLegend, PlaceServers, Explain, OpenModelChecker,
-                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster, ToggleTheme>;
+                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster,
+                              ShowRuleHandler, TakeScreenshot, SwapScreens, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two screens (app/shell/dispatch.cpp) ----
 
@@ -343,7 +361,7 @@ struct SaveScript {
     bool operator==(const SaveScript&) const = default;
 };
 
-// Carries out the intent of `UiState::confirmation`.
+// Carries out the intent of the open `Confirmation`.
 struct Confirm {};
 
 // A point on the current branch that a figure shows as a panel.

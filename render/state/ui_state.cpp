@@ -9,6 +9,7 @@
 namespace render::views {
 
 void UiState::Open(Dialog dialog) {
+    if (!IsOpen(dialog)) dialog_states.erase(dialog);
     Close(dialog);
     dialogs.push_back(dialog);
 }
@@ -89,7 +90,8 @@ struct UiIntentHandler {
     }
     void operator()(const AskWhy& ask) const {
         Ask(ui, ask.event_id);
-        ui.lists_events = ui.scroll_to_why_event = true;
+        ui.lists_events = true;
+        ui.pending_intents.Put(ask);  // The list scrolls to the event.
     }
     void operator()(const ShowWhyNot& show) const {
         ui.why_not_goal = show.goal;
@@ -101,16 +103,16 @@ struct UiIntentHandler {
     }
     void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
     void operator()(const Explain& explain) const {
-        ui.palette_initial_text = explain.palette_text;
+        ui.pending_intents.Put(explain);
         ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
         OpenTool(Screen::kModelChecker);
-        ui.model_checker_query = open.query_text;
+        ui.pending_intents.Put(open);
     }
-    void operator()(ReconstructCluster /*intent*/) const {
+    void operator()(ReconstructCluster reconstruct) const {
         OpenTool(Screen::kStateEditor);
-        ui.reconstructs_cluster = true;
+        ui.pending_intents.Put(reconstruct);
     }
     void operator()(const ShowExperiment& show) const {
         ui.experiment_arguments = show.arguments;
@@ -121,9 +123,18 @@ struct UiIntentHandler {
         OpenTool(Screen::kRules);
     }
     void operator()(const EditDisk& edit) const {
-        ui.edited_disk_slot = edit.server_slot;
+        ui.pending_intents.Put(edit);
         OpenTool(Screen::kDiskEditor);
     }
+    void operator()(ShowRuleHandler show) const { ui.pending_intents.Put(show); }
+    void operator()(TakeScreenshot take) const {
+        for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
+                                  Dialog::kShareMenu, Dialog::kSpeedMenu})
+            ui.Close(menu);
+        ui.picture.menu_target = {};
+        ui.screenshot = take;
+    }
+    void operator()(SwapScreens swap) const { ui.pending_intents.Put(swap); }
     void operator()(ToggleTheme /*intent*/) const {
         ui.settings.theme = static_cast<ThemeKind>((static_cast<int>(ui.settings.theme) + 1) % 3);
     }

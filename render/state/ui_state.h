@@ -4,17 +4,17 @@
 // theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "raft/base/i18n.h"
 #include "raft/course/catalog/student_progress.h"
 #include "raft/course/help/glossary.h"
-#include "raft/course/practice/exam.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/monitors/goal.h"
 #include "render/state/intent.h"
@@ -56,7 +56,54 @@ enum class Dialog : std::uint8_t {
     kConfirmation  // It covers even the dialogs of a job and of a damaged file.
 };
 
+// These are the states of dialogs that other code fills in; see `UiState::DialogState`.
+
+// A glossary term on the screen.
+struct Definition {
+    static constexpr Dialog kDialog = Dialog::kDefinition;
+    const raft::course::GlossaryEntry* entry = nullptr;
+    Rect anchor{};
+};
+
+struct Evidence {
+    static constexpr Dialog kDialog = Dialog::kEvidence;
+    raft::Property property{};
+};
+
+// A square of `width` by `width` modules, without a margin.
+struct QrCode {
+    static constexpr Dialog kDialog = Dialog::kQrCode;
+    std::size_t width = 0;
+    std::vector<bool> is_dark{};  // Row by row.
+};
+
+// A question that comes before an intent with which the user could lose something.
+struct Confirmation {
+    static constexpr Dialog kDialog = Dialog::kConfirmation;
+    raft::MsgId title{};
+    std::vector<raft::LocalizedText> paragraphs{};
+    raft::MsgId button_label{};  // Of the button that posts `Confirm`.
+    Intent intent{};
+    std::uint64_t run_to_save = 0;  // Unless 0, a further button offers to save this autosave.
+};
+
 // ---- UI state ----
+
+// The intents that wait for the view or the window that carries them out; one of each type.
+class PendingIntents {
+  public:
+    template <class One>
+    void Put(const One& intent) {
+        store_.Of<std::optional<One>>() = intent;
+    }
+    template <class One>
+    [[nodiscard]] std::optional<One> Take() {
+        return std::exchange(store_.Of<std::optional<One>>(), std::nullopt);
+    }
+
+  private:
+    ViewStateStore store_{};
+};
 
 // The layout for screenshots and videos: the stage and large text, without controls.
 struct BareLayout {
@@ -70,28 +117,6 @@ struct BareLayout {
 // The state of the window's video recording. `kSaving`: it has stopped, and is still being encoded.
 enum class Recording : std::uint8_t { kOff, kOn, kSaving };
 
-// A glossary term on the screen.
-struct Definition {
-    const raft::course::GlossaryEntry* entry = nullptr;
-    Rect anchor{};
-};
-
-// A square of `width` by `width` modules, without a margin.
-struct QrCode {
-    std::size_t width = 0;
-    std::vector<bool> is_dark{};  // Row by row.
-};
-
-// A question that comes before an intent with which the user could lose something.
-struct Confirmation {
-    raft::MsgId title{};
-    std::vector<raft::LocalizedText> paragraphs{};
-    raft::MsgId button_label{};  // Of the button that posts `Confirm`.
-    Intent intent{};
-    std::uint64_t run_to_save =
-        0;  // Unless it is 0, a further button offers to save this autosave.
-};
-
 // Why there is no link or QR code, if `Settings::link_base_url` and its default are empty.
 inline constexpr raft::MsgId kNoSiteAddress{
     raft::_("Enter the address of a Raftarium site in Settings first.")};
@@ -99,67 +124,85 @@ inline constexpr raft::MsgId kNoSiteAddress{
 // Seconds for which a tooltip stays after the pointer stops moving.
 constexpr float kTooltipSeconds = 8;
 
-// All state of the UI that lasts longer than a frame. The app owns it.
+// The state of the UI that lasts longer than a frame, and that several views share. The app owns
+// it. What only one screen or panel needs is in `view_state`.
 struct UiState {
-    // Puts `dialog` on top. If it is already open, it moves there.
+    // Puts `dialog` on top. If it is already open, it moves there, and keeps its state.
     void Open(Dialog dialog);
+    // Opens the dialog `State::kDialog` with this state.
+    template <class State>
+    void Open(State state) {
+        Open(State::kDialog);
+        DialogState<State>() = std::move(state);
+    }
     // Does nothing if `dialog` is not open.
     void Close(Dialog dialog);
     // Returns false if no dialog is open.
     bool CloseTopDialog();
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
+    // Returns a state of the dialog `State::kDialog`, which is value-initialized each time that the
+    // dialog opens. The reference is valid until then, even if the dialog closes.
+    template <class State>
+    [[nodiscard]] State& DialogState() {
+        return dialog_states[State::kDialog].template Of<State>();
+    }
 
-    // These two are saved; see app/core/storage/settings.h.
+    // ---- Saved; see app/core/storage/settings.h ----
+
     Settings settings{};
     raft::course::StudentProgress progress{};
 
+    // ---- Dialogs, and the private state of views ----
+
     // The open dialogs, oldest first, each at most once. Only the last is drawn and takes input.
     std::vector<Dialog> dialogs{};
-    // An action asks for this dialog. `DrawScreen` fills in its fields and opens it.
-    std::optional<Dialog> requested_dialog{};
-
-    // What the screens and dialogs show. Each has a meaning only while its screen or dialog is
-    // open.
-    Slot edited_disk_slot = 0;  // The server at which the disk editor begins.
-    raft::Property evidence_property{};
-    QrCode qr_code{};
-    Definition definition{};
-    Confirmation confirmation{};
-
+    std::map<Dialog, ViewStateStore> dialog_states{};
     ViewStateStore view_state{};         // Backs `View::ViewState`.
     ViewStateStore script_view_state{};  // Backs `View::ScriptViewState`; reset for each script.
+    PendingIntents pending_intents{};
+
+    // ---- The run ----
 
     // The script whose UI preferences have been applied, so that they apply only once.
     std::size_t preferences_script_id = 0;
     std::size_t recorded_answer_count = 0;  // How many of this run's answers are processed.
-
-    float scale = 1;  // Overall scale, such as 2 on a HiDPI display. Set by the app.
-    bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
-    bool fullscreen = false;             // The requested state, which the app applies.
-    bool can_swap_screens = false;       // A window fills one of several screens. Set by the app.
-    bool swaps_screens = false;          // A request, which the app carries out and clears.
-    float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
-    raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
-    std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
-    std::string palette_initial_text{};  // The text with which the palette opens.
-    std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
-    bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
-    float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
-
-    bool is_screen_blank = false;                 // The screen is black, and time stands still.
-    Recording recording_state = Recording::kOff;  // Set by the app.
-
-    ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
-
-    // Set by `raftarium render`; `bare_layout` also by a link to a bare view.
-    std::optional<BareLayout> bare_layout{};  // If set, replaces the normal layout.
-    bool allows_partial_positions = false;    // The servers' positions were given for this cluster.
-    bool side_panels_open = true;             // Show the logs and the tabbed panel.
-    // The user can also clear this, to ask a class. Only an export then gives up the caption's
-    // room.
+    PictureInput picture{};
+    std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
+    std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
+    // The user can clear this, to ask a class. Only an export then gives up the caption's room.
     bool caption_open = true;
+    bool show_disks = false;          // Draw each server's disk and memory beside it.
+    bool lists_events = false;        // The Events view lists events instead of milestones.
+    bool shows_minor_events = false;  // It lists all events, even minor ones.
 
+    // ---- The input of tools, which links and the analyses need too ----
+
+    std::string experiment_arguments = "failover";  // As for the `experiment` command.
+    raft::BugSet changed_rules{};                   // On the screen of rules.
+
+    // ---- The window, which the app keeps in step with these ----
+
+    float scale = 1;         // Overall scale, such as 2 on a HiDPI display.
+    float pointer_zoom = 1;  // Magnification around the pointer.
+    bool fullscreen = false;
+    bool uses_presenter_view = false;  // In Present mode; see `ShowsPresenterView`.
+    bool can_swap_screens = false;     // A window fills one of several screens.
+    bool is_screen_blank = false;      // The screen is black, and time stands still.
+    std::uint32_t today = 0;           // Days since 1970, which seed the mock exam.
+    Recording recording_state = Recording::kOff;
+    // While a clip or a PowerPoint file is being exported, the fraction that is done.
+    std::optional<float> export_progress{};
+    std::string last_export_path{};  // The file that was exported last, or empty.
+
+    // ---- The latest frame and its input ----
+
+    ScreenLayout layout{};
+    bool needs_another_frame = false;
+    // While it waits for the app, frames have no menu, tooltip or toast.
+    std::optional<TakeScreenshot> screenshot{};
+    std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
+    float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
     KeyboardFocus keyboard_focus{};
     // The key that a button of the presenter view has queued. It works without
     // `uses_single_key_shortcuts` too.
@@ -167,34 +210,13 @@ struct UiState {
     // The latest input was a touch, so texts name no key or mouse button.
     bool is_touch_input = false;
 
-    PictureInput picture{};
-    std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
-    std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
-    bool is_screenshot = false;  // Skip animations, and finish incremental work within the frame.
+    // ---- Set by an export; `bare_layout` also by a link to a bare view ----
 
-    std::string experiment_arguments =
-        "failover";  // The arguments of the `experiment` command shown.
-
-    raft::BugSet changed_rules{};  // On the screen of rules.
-
-    bool show_state_machines = false;    // An export asks for the state machines.
-    bool show_disks = false;             // Draw each server's disk and memory beside it.
-    bool lists_events = false;           // The Events view lists events instead of milestones.
-    bool shows_minor_events = false;     // It lists all events, even minor ones.
-    bool scroll_to_why_event = false;    // Requests a scroll to `why_event_id`.
-    bool reconstructs_cluster = false;   // Requests that the state editor do so.
-    std::string_view rule_handler_id{};  // Requests that the Rules panel show this handler.
-    std::string model_checker_query{};   // The query that the model checker should run next.
-
-    std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
-
-    std::string last_export_path{};  // The file that was exported last, or empty.
-    // While a clip or a PowerPoint file is being exported, the fraction that is done. Set by the
-    // app.
-    std::optional<float> export_progress{};
-    // The next frame has no menu, tooltip or toast. The app saves it, and then clears this.
-    bool captures_frame = false;
-    bool copies_captured_frame = false;  // It goes to the clipboard, and not to a file.
+    std::optional<BareLayout> bare_layout{};  // If set, replaces the normal layout.
+    bool is_screenshot = false;    // Skip animations, and finish incremental work within the frame.
+    bool side_panels_open = true;  // Show the logs and the tabbed panel.
+    bool show_state_machines = false;
+    bool allows_partial_positions = false;  // The servers' positions were given for this cluster.
 };
 
 // Returns whether the servers are where the user has put them. Positions that were chosen for a

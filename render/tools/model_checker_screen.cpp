@@ -36,8 +36,9 @@ class ModelCheckerScreen {
 
     void Describe() {
         const ModelCheckJob* const job = view_.app_state.analyses.model_check;
-        if (!view_.ui.model_checker_query.empty()) {
-            Ask(std::exchange(view_.ui.model_checker_query, {}));
+        const auto open = view_.ui.pending_intents.Take<OpenModelChecker>();
+        if (open && !open->query_text.empty()) {
+            Ask(open->query_text);
         } else if (state_.query == nullptr || (form_.is_new() && job == nullptr)) {
             Ask(kExampleQuestion);
         } else if (state_.last_event_at_query != view_.cluster.last_event()) {

@@ -102,6 +102,7 @@ struct EditorDraft {
 struct EditorState {
     EditorDraft cluster_draft{};  // Kept while the screen is closed.
     EditorDraft disk_draft{};
+    Slot first_disk_slot = 0;            // The server at which the disk editor begins.
     verify::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
     std::vector<sim::Command> edit_commands{};
@@ -258,7 +259,7 @@ class StateEditorScreen {
                                                     view_.ui.settings.state_editor_cells.empty())) {
             table_ = verify::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
-        ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
+        ReloadFields({.row = edits_disks_ ? state_.first_disk_slot : 0});
     }
 
     void ReloadFields(EditorCell focus) {
@@ -370,7 +371,7 @@ class StateEditorScreen {
     // Sets `reconstruction_`, and carries out the command `reconstruct`.
     void FollowReconstruction() {
         if (edits_disks_) return;
-        if (std::exchange(view_.ui.reconstructs_cluster, false)) {
+        if (view_.ui.pending_intents.Take<ReconstructCluster>()) {
             LoadCluster();
             if (!pending_table_) return AddWinnersToToast();
             Replace(*std::exchange(pending_table_, std::nullopt));
@@ -988,8 +989,9 @@ void OpenPendingTableExport(const View& view) {
 }
 
 void DrawStateEditor(const View& view, const Rect& area) {
-    if (view.screen() == Screen::kDiskEditor &&
-        view.ui.edited_disk_slot >= view.cluster.servers().size())
+    Slot& slot = view.ViewState<EditorState>().first_disk_slot;
+    if (const auto edit = view.ui.pending_intents.Take<EditDisk>()) slot = edit->server_slot;
+    if (view.screen() == Screen::kDiskEditor && slot >= view.cluster.servers().size())
         return view.Open(Screen::kRun);
     StateEditorScreen(view).Draw(area);
 }

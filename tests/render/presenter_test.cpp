@@ -194,7 +194,7 @@ TEST_CASE("present mode: has the speed, Undo and a screenshot button") {
     CHECK(ClickItem(screen, WindowRect("###speed-menu"), {"###speed-2×"}) ==
           std::vector<Intent>{SetSpeed{{2}}});
     ClickItem(screen, bar, {"###screenshot"});
-    CHECK(screen.ui.captures_frame);
+    CHECK(screen.ui.screenshot.has_value());
 }
 
 TEST_CASE("a bare view scales like present mode, its keys work, and Escape leaves it") {

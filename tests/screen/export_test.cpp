@@ -314,7 +314,7 @@ TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figur
     views::UiState ui{.settings = {.figure_width_mm = 88.9F}};
     InputDriver driver{workspace, ui, {1600, 900}};
     driver.DrawFrame();
-    ui.requested_dialog = views::Dialog::kExport;
+    ui.Open(views::Dialog::kExport);
     for (int i = 0; i < 4; ++i) driver.DrawFrame();
     CHECK(FindFrameText("S2rejectedAppendEntries"));
     CHECK(FindFrameText("Warning:thelogsshortenoromit"));
@@ -467,7 +467,7 @@ TEST_CASE("screenshot: the captured frame has no menu and no toast") {
     driver.Press(ImGuiKey_F8);
     ui.toast_text = "Earlier toast";
     driver.DrawFrame();
-    CHECK(ui.captures_frame);
+    CHECK(ui.screenshot.has_value());
     for (const char* const text : {"Takeascreenshot", "Earliertoast", "Recording."})
         CHECK_FALSE_MESSAGE(FindFrameText(text), std::string(text));
 }
@@ -494,7 +494,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: a slide's figure has its view, or says
             workspace.Apply(views::GoToSlide{page});
         }
         Settle();
-        ui.requested_dialog = views::Dialog::kExport;
+        ui.Open(views::Dialog::kExport);
         Settle();
         Click("FigureSummary");
         Settle();

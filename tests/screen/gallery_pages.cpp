@@ -1,4 +1,5 @@
 // Lists every panel and page, each with a scenario that populates it.
+#include "raft/course/practice/exam.h"
 #include "tests/screen/gallery.h"
 
 #include <utility>
@@ -86,10 +87,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("figure", "leader-crash", dialog(views::Dialog::kExport));
     add("bookmark", "leader-crash", dialog(views::Dialog::kBookmark));
     const auto evidence = [](raft::Property property) {
-        return [=](core::Workspace&, UiState& ui) {
-            ui.evidence_property = property;
-            ui.Open(views::Dialog::kEvidence);
-        };
+        return [=](core::Workspace&, UiState& ui) { ui.Open(render::views::Evidence{property}); };
     };
     add("evidence", "first-election", evidence(raft::Property::kElectionSafety));
     add("evidence-violated", "bug-count-old-terms", evidence(raft::Property::kStateMachineSafety));
@@ -140,11 +138,12 @@ void AddRevision(std::vector<GalleryPage>& pages) {
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
         pages.push_back({name, "first-election", 0, [=](core::Workspace& workspace, UiState& ui) {
                              workspace.OpenScreen(views::Screen::kMockExam);
-                             ui.mock_exam = kExam;
-                             for (auto& selection : ui.mock_exam.selected_choices)
+                             ui.view_state.Of<raft::course::MockExam>() = kExam;
+                             for (auto& selection :
+                                  ui.view_state.Of<raft::course::MockExam>().selected_choices)
                                  selection[0] = true;
-                             ui.mock_exam.page_index = page;
-                             ui.mock_exam.is_submitted = submitted;
+                             ui.view_state.Of<raft::course::MockExam>().page_index = page;
+                             ui.view_state.Of<raft::course::MockExam>().is_submitted = submitted;
                          }});
     };
     add_exam("revision-question", 0, false);

@@ -8,7 +8,9 @@
 
 #include "app/core/scripts/scenarios.h"
 #include "app/core/workspace/open_script.h"
+#include "raft/course/practice/exam.h"
 #include "raft/sim/types/print.h"
+#include "render/dialogs/dialogs.h"
 #include "render/state/html_state.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -158,8 +160,8 @@ TEST_CASE("HTML: the palette completes a command, and takes a write as the scree
         CHECK(Has(reader.page().parts[HtmlPage::kDialog], "value=\"crash "));
         reader.Press("Ask a question", line);
         reader.Operate("palette entered");
-        REQUIRE_FALSE(reader.ui.command_history.empty());
-        CHECK(reader.ui.command_history.back() == command);
+        REQUIRE_FALSE(reader.ui.view_state.Of<render::views::CommandHistory>().lines.empty());
+        CHECK(reader.ui.view_state.Of<render::views::CommandHistory>().lines.back() == command);
     }
 }
 
@@ -443,12 +445,13 @@ TEST_CASE("HTML: an exam has a table, and its score lists the topics to review")
     CHECK(reader.page().layout == views::HtmlLayout::kPage);
     CHECK(Has(reader.content(), "[1\u00a01\u00a03] stands for"));
     bool has_moments = false;
-    for (std::size_t i = 0; i < reader.ui.mock_exam.questions.size(); ++i) {
+    for (std::size_t i = 0; i < reader.ui.view_state.Of<raft::course::MockExam>().questions.size();
+         ++i) {
         has_moments = has_moments || Has(reader.content(), "at moment 1</th>");
         reader.Operate("exam ###next");
     }
     CHECK(has_moments);
-    CHECK_FALSE(reader.ui.mock_exam.is_submitted);
+    CHECK_FALSE(reader.ui.view_state.Of<raft::course::MockExam>().is_submitted);
     reader.Press("Submit");
     CHECK(Has(reader.content(), "Topics to review"));
 }

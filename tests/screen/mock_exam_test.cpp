@@ -7,6 +7,7 @@
 
 #include "app/core/scripts/scenarios.h"
 #include "app/core/workspace/open_script.h"
+#include "raft/course/practice/exam.h"
 #include "render/actions/narration_actions.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -25,7 +26,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
         driver.DrawFrame();
     };
     driver.DrawFrame();
-    const raft::course::MockExam& exam = ui.mock_exam;
+    const raft::course::MockExam& exam = ui.view_state.Of<raft::course::MockExam>();
     REQUIRE(exam.questions.size() == 9);
     constexpr std::size_t kMistaken = 3;
     std::set<std::string> topics;
@@ -43,7 +44,8 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
         // As after a reload, which keeps only the progress.
         if (page == 5) {
             ui.progress.completed_ids.insert("lesson-17-read-index");  // Too late for this exam.
-            const auto selected = std::exchange(ui.mock_exam, {}).selected_choices;
+            const auto selected =
+                std::exchange(ui.view_state.Of<raft::course::MockExam>(), {}).selected_choices;
             driver.DrawFrame();
             CHECK(exam.selected_choices == selected);
             continue;  // The exam goes on at its first open question.
@@ -62,16 +64,16 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     CHECK(ui.progress.attempts.size() == 9);
 
     for (const std::size_t page : {kMistaken, kMistaken + 1}) {
-        ui.mock_exam.page_index = page;
+        ui.view_state.Of<raft::course::MockExam>().page_index = page;
         for (int i = 0; i < 2; ++i) driver.DrawFrame();
         CHECK((FindFrameText("Youranswer:") || FindFrameText("Youmissed:")) == (page == kMistaken));
     }
-    ui.mock_exam.questions[exam.page_index].figure = {};
-    ui.mock_exam.questions[exam.page_index].explanation =
+    ui.view_state.Of<raft::course::MockExam>().questions[exam.page_index].figure = {};
+    ui.view_state.Of<raft::course::MockExam>().questions[exam.page_index].explanation =
         raft::LocalizedText("A run: (1) One. (2) Two.");
     driver.DrawFrame();
     CHECK(FindFrameText("(2)Two").value().y > FindFrameText("(1)One").value().y + 10);
-    ui.mock_exam.page_index = exam.questions.size();
+    ui.view_state.Of<raft::course::MockExam>().page_index = exam.questions.size();
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
     driver.Click(FindFrameText("Openlesson").value());
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
@@ -86,7 +88,7 @@ TEST_CASE("mock exam: the last question names those that were skipped") {
     workspace.OpenScreen(views::Screen::kMockExam);
     InputDriver driver{workspace, ui};
     driver.DrawFrame();
-    raft::course::MockExam& exam = ui.mock_exam;
+    raft::course::MockExam& exam = ui.view_state.Of<raft::course::MockExam>();
     for (; exam.page_index + 1 < exam.questions.size(); ++exam.page_index) {
         if (exam.page_index != 1 && exam.page_index != 4) exam.Toggle(0);
     }

@@ -84,7 +84,7 @@ struct Window {
     }
     void OpenDialog(Dialog dialog) {
         ui.toast_text.clear();
-        ui.requested_dialog = dialog;
+        ui.Open(dialog);
         Settle();
     }
     // Autosaves, and starts again with nothing in memory.

@@ -70,10 +70,9 @@ struct ActionFixture : HeadlessScreen {
                                   static_cast<double>(ui.settings.custom_server_positions.size())};
         for (const bool on :
              {ui.settings.uses_classroom_names, ui.settings.reduced_motion, place().in_present_mode,
-              ui.fullscreen, ui.swaps_screens, ui.show_state_machines, ui.show_disks,
-              !ui.toast_text.empty(), ui.picture.menu_popup_opened, ui.picture.logs_show_progress,
-              ui.is_screen_blank, ui.settings.uses_single_key_shortcuts, ui.captures_frame,
-              ui.copies_captured_frame}) {
+              ui.fullscreen, ui.show_state_machines, ui.show_disks, !ui.toast_text.empty(),
+              ui.picture.menu_popup_opened, ui.picture.logs_show_progress, ui.is_screen_blank,
+              ui.settings.uses_single_key_shortcuts}) {
             looks.push_back(on ? 1 : 0);
         }
         for (const Dialog dialog : ui.dialogs) looks.push_back(static_cast<double>(dialog));

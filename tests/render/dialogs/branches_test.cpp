@@ -107,7 +107,7 @@ TEST_CASE("branches: a name that is too long is refused, and not shortened") {
 TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels") {
     HeadlessScreen screen;
     screen.Frame();
-    screen.Draw(OpenBookmarkDialog);
+    screen.ui.Open(Dialog::kBookmark);
     for (int i = 0; i < 5; ++i) screen.Frame();
     screen.Frame();
     screen.Type("   ");
@@ -116,7 +116,7 @@ TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels"
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_Escape).empty());
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));
-    screen.Draw(OpenBookmarkDialog);
+    screen.ui.Open(Dialog::kBookmark);
     for (int i = 0; i < 5; ++i) screen.Frame();
     screen.Click({640, 30});
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));

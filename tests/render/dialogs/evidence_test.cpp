@@ -15,8 +15,7 @@ constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
 void Open(HeadlessScreen& screen, const char* script, raft::Property property) {
     screen.Play(script);
-    screen.ui.evidence_property = property;
-    screen.ui.Open(Dialog::kEvidence);
+    screen.ui.Open(Evidence{property});
     screen.Frame();
     screen.Frame();
 }
@@ -77,7 +76,7 @@ TEST_CASE("evidence: a stale read stays on the badge, which leads to it") {
     CHECK_FALSE(screen.ShowsText("Safety holds"));
     ClickItem(screen, screen.Layout().top_bar, {"###badge"});
     screen.Frame();
-    CHECK(screen.ui.evidence_property == raft::Property::kLinearizability);
+    CHECK(screen.ui.DialogState<Evidence>().property == raft::Property::kLinearizability);
     CHECK(screen.ShowsText("not linearizable, as mode local permits"));
     CHECK(FindItem(screen, kScreen, {"###Why?"}));
 }

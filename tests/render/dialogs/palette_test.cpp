@@ -7,6 +7,7 @@
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
+#include "render/dialogs/dialogs.h"
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
@@ -44,7 +45,7 @@ TEST_CASE("palette: a complete command is listed first, runs as typed, and is re
     CHECK(palette.ShowsText("crash S3"));
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
     CHECK_FALSE(palette.ui.IsOpen(Dialog::kPalette));
-    CHECK(palette.ui.command_history == std::vector<std::string>{"crash s3"});
+    CHECK(palette.ui.view_state.Of<CommandHistory>().lines == std::vector<std::string>{"crash s3"});
     palette.Press(ImGuiKey_K, false, true);
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
 }
@@ -147,7 +148,8 @@ TEST_CASE("palette: a query opens the view that answers it") {
         CHECK(palette.ShowsText("Lists all branches"));
         CHECK(palette.Enter() == Intents{ShowBranches{}});
         CHECK(palette.ui.IsOpen(Dialog::kBranches));
-        CHECK(palette.ui.command_history == std::vector<std::string>{"branches"});
+        CHECK(palette.ui.view_state.Of<CommandHistory>().lines ==
+              std::vector<std::string>{"branches"});
     }
     {
         OpenPalette palette("");

@@ -128,7 +128,7 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     CHECK(screen.ui.settings.language == kChinese);
     ClickItem(screen, bar, {"###badge"});
     CHECK(screen.ui.IsOpen(Dialog::kEvidence));
-    CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);
+    CHECK(screen.ui.DialogState<Evidence>().property == raft::Property::kElectionSafety);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###scenarios"});
     CHECK(screen.place().screen == Screen::kScenarios);

@@ -104,9 +104,9 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
 TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\npause S3\n", {raft::course::TargetKind::kServer, 2, 0});
-    ClickItem(screen, screen.Layout().main_view, {"###edit-disk"});
+    const auto intents = ClickItem(screen, screen.Layout().main_view, {"###edit-disk"});
     CHECK(screen.place().screen == Screen::kDiskEditor);
-    CHECK(screen.ui.edited_disk_slot == 2);
+    CHECK(intents == std::vector<Intent>{EditDisk{2}});
 }
 
 TEST_CASE("tooltip: appears when the pointer rests on an object") {

@@ -19,7 +19,7 @@ TEST_CASE("UI state: handles select, ask and toggle") {
     CHECK_FALSE(ui.why_event_id.has_value());
     ApplyToUiState(ui, places, AskWhy{42});
     CHECK(ui.why_event_id == 42);
-    CHECK(ui.scroll_to_why_event);
+    CHECK(ui.pending_intents.Take<AskWhy>().has_value());
     ApplyToUiState(ui, places, ToggleTheme{});
     CHECK(ui.settings.theme == ThemeKind::kDark);
     ApplyToUiState(ui, places, ToggleTheme{});
@@ -42,7 +42,6 @@ TEST_CASE(
     HeadlessScreen screen;
     screen.Play("cluster 3\nrun until leader\n");
     UiState& ui = screen.ui;
-    ui.definition.entry = &raft::course::Glossary().front();
     raft::Rng rng(1);
     for (int round = 0; round < 30; ++round) {
         CAPTURE(round);
@@ -63,6 +62,7 @@ TEST_CASE(
                 // Only the run's screen has branches to rename.
                 if (dialog == Dialog::kRenameBranch && shown != Screen::kRun) continue;
                 ui.Open(dialog);
+                ui.DialogState<Definition>().entry = &raft::course::Glossary().front();
                 std::erase(dialogs, dialog);
                 dialogs.push_back(dialog);
             }
