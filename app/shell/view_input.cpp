@@ -19,7 +19,6 @@
 #include "app/shell/share_link.h"
 #include "imgui.h"
 #include "raft/base/text.h"
-#include "raft/sim/commands/fault_commands.h"
 #include "render/picture/parts/annotations.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/state/view.h"
@@ -273,13 +272,7 @@ std::optional<views::AppState> AdvanceDemo(views::Screen screen, views::UiState&
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
     demo->Advance(elapsed, had_input, ui.settings.reduced_motion);
     views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
-    // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
-    // commands of a solution besides the basic ones.
-    state.narration = {.state = raft::course::Narration::State::kTask,
-                       .solution = {raft::sim::Isolate{}},
-                       .kind = core::RunKind::kInset};
-    // An answered client leaves before the next election, whose votes need its room on a phone.
-    state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
+    state.narration.kind = core::RunKind::kInset;
     // The sentences and cards for events use terms that a newcomer has not met yet.
     state.notice = {demo->Caption()};
     return state;

@@ -142,7 +142,7 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
 
 // Whether the screen has the panels, and with them `DrawWaitingChange`.
 bool ShowsWaitingChanges(const View& view) {
-    return !view.InLessonOrSlide() && !view.ui.bare_layout;
+    return !view.HasSimplePicture() && !view.ui.bare_layout;
 }
 
 MsgId WhyNoCrash(const View& view) {
@@ -452,7 +452,7 @@ void DoClusterCommand(const View& view, sim::Command command) {
     if (waits) command = sim::ChangeMembers{.change = change_members->change, .when_ready = true};
     // A lesson's tasks are about the request's way to the leader too.
     const auto* const write = command.As<sim::ClientCommand>();
-    if (write != nullptr && write->to && !view.InLessonOrSlide()) {
+    if (write != nullptr && write->to && !view.HasSimplePicture()) {
         sim::ClientCommand own_write = *write;
         own_write.at_once = true;
         command = own_write;

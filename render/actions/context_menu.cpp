@@ -57,7 +57,7 @@ float MenuIndent(const Theme& theme, const MenuRow& row) {
 
 // The space above and below a one-line row, so that a finger can hit it.
 float MenuRowPadding(const View& view) {
-    return view.ui.is_touch_input && view.InLessonOrSlide() ? 5 * view.theme.scale : 0;
+    return view.ui.is_touch_input && view.HasSimplePicture() ? 5 * view.theme.scale : 0;
 }
 
 std::size_t ChipsPerRow(const Theme& theme, float width) {
@@ -116,7 +116,7 @@ Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
     const float margin = view.theme.spacing.tight;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize) - Vec2{margin, margin};
     const Vec2 limit =
-        view.InLessonOrSlide() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
+        view.HasSimplePicture() ? view.ViewState<LessonLayout>().illustration_area.max : screen;
     size = size + FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
     if (size.y > screen.y - margin)
         size = {size.x + ImGui::GetStyle().ScrollbarSize, screen.y - margin};
@@ -352,6 +352,7 @@ bool IsForLesson(const MenuRow& row, const Narration& narration) {
     if (const auto* const read = command->As<sim::GetValue>();
         read != nullptr && read->mode != raft::ReadMode::kReadIndex)
         return false;
+    if (narration.kind == RunKind::kInset && command->Is<sim::Isolate>()) return true;
     using raft::course::LessonOffer;
     const LessonOffer offer = raft::course::OfferInLessons(*command);
     if (offer == LessonOffer::kAlways ||
@@ -576,13 +577,13 @@ void DrawMenu(const View& view) {
         const bool message_is_moving =
             ui.picture.menu_target.kind == TargetKind::kMessage && view.app_state.playing;
         if (message_is_moving &&
-            (!view.InLessonOrSlide() || view.app_state.narration.has_left_page()))
+            (!view.HasSimplePicture() || view.app_state.narration.has_left_page()))
             view.PostIntent(Pause{});
     }
-    const bool is_lesson_menu = view.InLessonOrSlide() && state.place.submenu == Submenu::kMain;
+    const bool is_lesson_menu = view.HasSimplePicture() && state.place.submenu == Submenu::kMain;
     Menu menu = is_lesson_menu ? LessonMenuOf(view, ui.picture.menu_target)
                                : MenuOf(view, ui.picture.menu_target, state.place);
-    if (!view.InLessonOrSlide() && !menu.rows.empty() &&
+    if (!view.HasSimplePicture() && !menu.rows.empty() &&
         ui.picture.menu_target.kind != TargetKind::kRing)
         KeepFirstRows(state, menu);
     const Vec2 size = MenuSize(view, menu);
@@ -595,13 +596,13 @@ void DrawMenu(const View& view) {
     if (ImGui::BeginPopup(kMenuId, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         const bool user_left_menu =
-            !view.InLessonOrSlide() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
+            !view.HasSimplePicture() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
         if (user_left_menu && ui.picture.menu_target.kind == TargetKind::kRing)
             request.closed_by_current_click = state.initial_submenu;
         // The target can vanish, and a lesson's task or page can end, while the menu is open.
         const bool is_on_page =
             view.AcceptsActions() && view.app_state.narration.page == state.lesson_page;
-        const bool is_obsolete = menu.rows.empty() || (view.InLessonOrSlide() && !is_on_page);
+        const bool is_obsolete = menu.rows.empty() || (view.HasSimplePicture() && !is_on_page);
         // A clicker has no other way to close it.
         const bool is_clicker_key =
             ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp);

@@ -491,6 +491,8 @@ void DrawRun(View view, const ScreenLayout& layout, Vec2 size) {
                 return DrawLesson(WithoutControlsIfBare(view), size);
             case RunLayout::kSlide:
                 return DrawSlidePage(WithoutControlsIfBare(view), size);
+            case RunLayout::kInset:  // It has no run in the workspace.
+                break;
         }
     });
     DrawPageControls(view);

@@ -125,6 +125,7 @@ bool LessonLogsFitTallies(const PictureStyle& style, const View& view, bool is_p
     return leader && view.cluster.server(*leader).node().configuration().joint() && row_count <= 5;
 }
 
+// Also for a slide, and for the start page.
 void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     using enum ScreenPart;
     const Theme& theme = view.theme;
@@ -224,6 +225,7 @@ PictureSubject PictureSubjectOf(const View& view) {
                            (view.ui.bare_layout && !view.ui.bare_layout->is_interactive);
     const bool requests_action = page.requested_action && !is_export && !state.scrubber.is_rewound;
     const bool takes_clicks = page.state == Narration::State::kQuestion;
+    const bool is_inset = view.run_layout() == RunLayout::kInset;
     return {.is_playing = state.playing,
             .fixed_speed = state.playing && state.speed.is_fixed ? state.speed.factor : 0,
             .is_animating_step = state.is_animating_step,
@@ -233,8 +235,8 @@ PictureSubject PictureSubjectOf(const View& view) {
             .named_entries = state.step != nullptr ? state.step->entries
                              : view.InPlay()       ? state.latest_milestone->entries()
                                                    : raft::explain::IndexRange{},
-            .is_on_page = page.state != Narration::State::kInactive,
-            .has_page_text = page.is_shown(),
+            .is_staged = page.state != Narration::State::kInactive || is_inset,
+            .has_page_text = page.is_shown() || is_inset,
             .has_unseen_future = page.has_unseen_future,
             .annotations =
                 view.figure_panel != nullptr ? view.figure_panel->annotations : state.annotations,
@@ -242,7 +244,10 @@ PictureSubject PictureSubjectOf(const View& view) {
             .asks_for_progress = page.visible_parts &&
                                  std::ranges::count(*page.visible_parts, ScreenPart::kProgress) > 0,
             .example_parts = page.example_parts,
-            .previous_page_time = page.previous_page_time,
+            // An answered client leaves before the next election, whose votes need its room on a
+            // phone.
+            .past_until =
+                is_inset ? view.cluster.now() - 100 * raft::kMillisecond : page.previous_page_time,
             .first_shown_request_time = page.first_shown_request_time,
             .requested_action = requests_action ? &*page.requested_action : nullptr,
             .is_question_open = view.IsQuestionOpen(),
@@ -263,7 +268,7 @@ PictureStyle PictureStyleOf(const View& view) {
     const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
     PictureStyle style = SandboxStyle(view, is_phone);
     if (!view.shows_controls) AdaptToVideo(style);
-    if (view.InLessonOrSlide()) AdaptToLesson(style, view, is_phone);
+    if (view.HasSimplePicture()) AdaptToLesson(style, view, is_phone);
     style.is_for_newcomers = view.OnSlide();
     if (view.place().in_present_mode || view.ui.bare_layout) AdaptToProjector(style, view);
     if (view.figure_panel != nullptr) AdaptToFigure(style, view, *view.figure_panel);

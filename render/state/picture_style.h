@@ -129,14 +129,17 @@ struct PictureSubject {
     raft::explain::IndexRange named_entries{};  // By the caption.
 
     // ---- The page. See `Narration` for the fields that it has too. ----
-    bool is_on_page = false;     // A script controls time.
-    bool has_page_text = false;  // On a page, or in a side run from one.
+    // A script, or the start page, has chosen what happens. Marks then last for a fixed virtual
+    // time.
+    bool is_staged = false;
+    bool has_page_text = false;  // On a page, in a side run from one, or on the start page.
     bool has_unseen_future = false;
     std::span<const raft::sim::Annotation* const> annotations{};
     raft::sim::ScreenTargets highlighted_targets{};
     bool asks_for_progress = false;  // The page names nextIndex and matchIndex as a part.
     std::span<const raft::sim::ScreenPart> example_parts{};
-    std::optional<raft::Micros> previous_page_time{};
+    // If it is staged, what has finished by this time, such as the previous page, is not marked.
+    std::optional<raft::Micros> past_until{};
     raft::Micros first_shown_request_time = 0;
     // Null in a figure or a video, and while the scrubber shows an earlier state.
     const raft::course::Narration::RequestedAction* requested_action = nullptr;

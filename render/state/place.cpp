@@ -43,6 +43,7 @@ bool IsPresenting(const PlaceStack& places) {
 }
 
 RunLayout RunLayoutOf(const Place& place, const raft::course::Narration& narration, bool is_bare) {
+    if (narration.kind == raft::course::RunKind::kInset) return RunLayout::kInset;
     if (HasLessonLayout(narration.kind)) {
         const bool is_on_page = narration.state != raft::course::Narration::State::kInactive;
         if (is_on_page || (narration.has_left_page() && !place.shows_all_panels))

@@ -78,7 +78,8 @@ enum class RunLayout : std::uint8_t {
     kPresent,  // Present mode, away from a slide.
     kBare,     // A video, a screenshot or an embedded view of one of those two; see `BareLayout`.
     kLesson,   // Also an exercise or a counterexample.
-    kSlide
+    kSlide,
+    kInset  // The cluster on the start page.
 };
 
 // `is_bare`: it is drawn for an export or an embedded view.

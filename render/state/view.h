@@ -54,6 +54,10 @@ struct View : PictureView {
     [[nodiscard]] bool InLesson() const { return run_layout() == RunLayout::kLesson; }
     // Returns whether a page, with its own picture and few controls, takes the place of the panels.
     [[nodiscard]] bool InLessonOrSlide() const { return InLesson() || OnSlide(); }
+    // Returns whether the picture is large and alone, and its menus have only the basic actions.
+    [[nodiscard]] bool HasSimplePicture() const {
+        return InLessonOrSlide() || run_layout() == RunLayout::kInset;
+    }
 
     // Returns whether the student controls the cluster and its clock: in a task or a side run.
     [[nodiscard]] bool StudentHasControl() const {
@@ -72,9 +76,10 @@ struct View : PictureView {
         const Narration& narration = app_state.narration;
         return narration.in_side_run ? InLesson() : narration.is_shown();
     }
-    // Returns whether a lesson or a slide accepts an action on the cluster now.
+    // Returns whether a simple picture accepts an action on the cluster now.
     [[nodiscard]] bool AcceptsActions() const {
-        return StudentHasControl() || app_state.narration.allows_side_run;
+        return StudentHasControl() || app_state.narration.allows_side_run ||
+               run_layout() == RunLayout::kInset;
     }
     // Returns whether the page asks a question, whose answer no view may give away.
     [[nodiscard]] bool IsQuestionOpen() const {

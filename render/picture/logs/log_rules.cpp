@@ -244,9 +244,9 @@ const raft::Log* LogBeforeDeletion(const PictureView& view, const Event& deletio
 Micros LossHorizon(const PictureView& view) {
     constexpr Micros kStillDuration = 250 * raft::sim::kMillisecond;
     const std::optional<Micros> duration = FinishedDuration(view);
-    const std::optional<Micros> previous_page_time = view.subject.previous_page_time;
+    const std::optional<Micros> past_until = view.subject.past_until;
     const Micros now = view.cluster.now();
-    if (!duration && previous_page_time) return std::min(*previous_page_time, now - 1);
+    if (!duration && past_until) return std::min(*past_until, now - 1);
     return now - duration.value_or(kStillDuration);
 }
 
@@ -440,7 +440,7 @@ std::vector<EarlierLog> EarlierLogsOf(const PictureView& view) {
         return logs;
     }
     // A question on the first page may ask what has happened before it.
-    const bool hides_past = view.subject.has_question && !view.subject.previous_page_time;
+    const bool hides_past = view.subject.has_question && !view.subject.past_until;
     if (!view.KnowsPast() || IsAnnotatedFigure(view) || hides_past) return logs;
     const auto& events = view.past.recent_events.major_events();
     const Micros horizon = LossHorizon(view);

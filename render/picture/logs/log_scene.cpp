@@ -679,7 +679,7 @@ class LogLayouter {
     [[nodiscard]] bool PrefersAllColumns(float count) const {
         constexpr float kShortCountMax = 13;  // Figure 7, and a column for nextIndex.
         if (style_.stretches_entries) return true;
-        const bool is_example = SettingsOf(view_).given_log_length > 0 || view_.subject.is_on_page;
+        const bool is_example = SettingsOf(view_).given_log_length > 0 || view_.subject.is_staged;
         return count <= kShortCountMax && (is_example || FirstConflicts(view_).size() > 1);
     }
 

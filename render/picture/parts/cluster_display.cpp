@@ -260,7 +260,7 @@ Micros LifetimeOfMark(const PictureView& view, Micros simulated, Micros real) {
 }
 
 std::optional<Micros> FinishedDuration(const PictureView& view) {
-    if (view.style.is_still || view.subject.is_on_page) return std::nullopt;
+    if (view.style.is_still || view.subject.is_staged) return std::nullopt;
     return LifetimeOfMark(view, 250 * raft::kMillisecond, 5 * raft::kSecond);
 }
 

@@ -582,8 +582,7 @@ bool HasExpired(const PictureView& view, const Request& request) {
     const raft::sim::Event* const reply = view.past.recent_events.Find(request.cause);
     const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
     const std::optional<Micros> duration = FinishedDuration(view);
-    if (!duration)
-        return view.subject.previous_page_time >= finish_time && !PageNeeds(view, request);
+    if (!duration) return view.subject.past_until >= finish_time && !PageNeeds(view, request);
     // A wrong result is the evidence of a violation.
     return !request.is_stale && !request.violates_linearizability &&
            view.cluster.now() - finish_time > *duration;
@@ -717,7 +716,7 @@ std::vector<RingLabel> RingLabelsOf(const PictureView& view, const std::vector<S
     AddSideHeadings(view, labels);
     // Room is made for "voted for" labels only in a lesson, or along with clients or headings.
     const bool needs_all =
-        view.subject.is_on_page || std::ranges::any_of(labels, [](const RingLabel& label) {
+        view.subject.is_staged || std::ranges::any_of(labels, [](const RingLabel& label) {
             return label.spec.kind > LabelSpec::Kind::kCaption;
         });
     for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;

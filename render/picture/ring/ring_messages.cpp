@@ -88,12 +88,11 @@ void AddLostMessages(const PictureView& view, std::vector<Traveler>& travelers) 
     const Micros now = view.cluster.now();
     // A lost message stays visible for a little longer than a flight. The text of a page may refer
     // to one, so there the time is fixed.
-    const bool is_on_page = view.subject.is_on_page;
+    const bool is_staged = view.subject.is_staged;
     const Micros usual_duration =
-        is_on_page ? 18 * raft::kMillisecond : view.cluster.options().latency.high * 6 / 5 + 1;
+        is_staged ? 18 * raft::kMillisecond : view.cluster.options().latency.high * 6 / 5 + 1;
     const Micros longest_duration =
-        is_on_page ? usual_duration
-                   : LifetimeOfMark(view, usual_duration, 900 * raft::kMillisecond);
+        is_staged ? usual_duration : LifetimeOfMark(view, usual_duration, 900 * raft::kMillisecond);
     const auto& losses = view.past.recent_events.lost_messages();
     for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= longest_duration;
          ++loss) {
