@@ -145,7 +145,7 @@ struct Dispatcher {
 
 void Dispatch(const views::AnyIntent& intent, Workspace& workspace, views::UiState& ui,
               const Platform& platform) {
-    core::FollowLook(workspace, ui.settings);
+    workspace.FollowLook(ui.settings);
     std::visit(Dispatcher{workspace, ui, platform}, intent);
 }
 

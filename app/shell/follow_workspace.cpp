@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/core/workspace/address.h"
 #include "app/core/workspace/learning.h"
 #include "raft/base/text.h"
 #include "render/actions/actions.h"
@@ -60,6 +59,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     }
     ui.recorded_answer_count = run.lesson().lesson_runner().answers().size();
     ui.script_view_state = {};
+    ui.dialog_states.erase(views::Dialog::kAllSlides);  // It stays open during a reload.
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();
     const bool uses_student_names = run.script().use_student_names;
@@ -99,14 +99,14 @@ void FollowSideRun(Workspace& workspace, views::UiState& ui) {
     const bool had_all_panels = std::exchange(place.shows_all_panels, !place.in_present_mode);
     if (!had_all_panels || !place.in_present_mode) return;
     workspace.Apply(views::Return{});
-    FollowLook(workspace, ui.settings);
+    workspace.FollowLook(ui.settings);
     workspace.place().in_present_mode = true;
 }
 
 }  // namespace
 
 void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
-    FollowLook(workspace, ui.settings);
+    workspace.FollowLook(ui.settings);
     if (const std::size_t previous_id = ui.preferences_script_id;
         previous_id != workspace.script_id()) {
         ResetForScript(workspace, ui);

@@ -6,7 +6,6 @@
 #include <optional>
 #include <vector>
 
-#include "app/core/workspace/address.h"
 #include "app/shell/dispatch.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/follow_workspace.h"
@@ -29,7 +28,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
     visible.document().SetAnimatesSteps(platform.animates_steps && !ui.settings.reduced_motion);
     if (is_covered) visible.lesson().FinishStep();
-    core::FollowLook(workspace, ui.settings);  // The run may open a scene.
+    workspace.FollowLook(ui.settings);  // The run may open a scene.
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     FollowWorkspace(workspace, ui);
     ExpireNotice(workspace, ui, elapsed);

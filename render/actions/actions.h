@@ -1,8 +1,8 @@
 // The table of UI actions, from which the keyboard shortcuts, the command palette, the menus
 // and the help dialog are generated.
 //
-// A new action is a row in actions.cpp. A toggle also needs a field: in `Settings` if it is saved,
-// in `Place` if a return must bring it back, and otherwise in `UiState`.
+// A new action is a row in actions.cpp. The field of a toggle belongs in `UiState`, or in
+// `Settings` if it is saved.
 #pragma once
 
 #include <cstdint>

@@ -2,7 +2,7 @@
 //
 // A new dialog needs an enumerator of `Dialog` and a case in render/screen/screen.cpp. Describe it
 // as a `Form`, as settings_dialog.cpp does. The web app shows every dialog as HTML unless
-// `IsHtmlDialog` in render/html/html_page.cpp excludes it, and only a form can be shown above a
+// `HasHtmlDialog` in render/state/view.cpp excludes it, and only a form can be shown above a
 // screen that has no canvas. Its fields are in a `UiState::DialogState`.
 #pragma once
 

@@ -303,18 +303,13 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
         palette.pending_completion = row.completion;
         return;
     }
-    UiState& ui = view.ui;
-    // The result must be visible. `Perform` leaves the course's screens where it needs to, and a
-    // tool or a scenario opens on top of the screen.
-    const bool keeps_screen =
-        row.action == nullptr
-            ? row.intent->Is<ShowRules>() ||
-                  (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top)
-            : IsCourseScreen(view.screen()) || row.action->group == ActionGroup::kTools ||
-                  row.action->group == ActionGroup::kAppearance;
-    ui.dialogs.clear();
-    if (!keeps_screen) view.Open(Screen::kRun);
+    view.ui.dialogs.clear();
     if (row.action != nullptr) return Perform(view, *row.action);
+    // The result of a command must be visible. A tool or a scenario opens on top of the screen.
+    const bool opens_on_top =
+        row.intent->Is<ShowRules>() ||
+        (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top);
+    if (!opens_on_top) view.Open(Screen::kRun);
     std::string text = row.is_command ? row.title : "";
     if (const auto* command_text = row.intent->As<RunCommandText>()) text = command_text->text;
     if (const auto* command = row.intent->As<raft::sim::Command>()) {
@@ -575,7 +570,7 @@ void DescribePalette(Form& form) {
 }  // namespace
 
 void DrawPalette(const View& view, Vec2 screen) {
-    if (view.ViewState<HtmlPage>().has_dialog)
+    if (HasHtmlDialog(view))
         return ShowDialog(view, {"###palette", _("Command palette"), 648, 480}, DescribePalette);
     UiState& ui = view.ui;
     auto& palette = view.ViewState<Palette>();

@@ -17,7 +17,7 @@ void DrawQrCodeDialog(const View& view, Vec2 screen) {
                        2 * (theme.spacing.large + theme.spacing.small);
     const auto module_count = static_cast<float>(code.width + 2 * kQuietZoneModules);
     // The canvas of an HTML lesson is too small for a long link. app/web/html.js enlarges the form.
-    const bool is_form = view.ViewState<HtmlPage>().has_dialog;
+    const bool is_form = HasHtmlDialog(view);
     // Modules of whole pixels have sharp edges.
     const float module_size = is_form ? 1 : std::max(std::floor(room / module_count), 1.0F);
     const float side = module_size * module_count;

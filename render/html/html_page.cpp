@@ -30,22 +30,6 @@ struct HtmlPageState {
     bool has_input = false;  // A control other than the scrubber was operated in this frame.
 };
 
-// Returns whether the dialog is a form, which the web app shows as HTML.
-bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
-    switch (dialog) {
-        case Dialog::kDefinition:
-        case Dialog::kQrCode:
-            return layout == HtmlLayout::kLesson;
-        case Dialog::kSpeedMenu:
-        case Dialog::kBranches:
-        case Dialog::kRenameBranch:
-        case Dialog::kAllSlides:
-            return false;
-        default:
-            return true;
-    }
-}
-
 HtmlLayout LayoutOfPage(const View& view) {
     const Screen screen = view.screen();
     if (screen == Screen::kStart) return HtmlLayout::kStart;
@@ -135,7 +119,7 @@ std::string PageTitle(const View& view) {
 // Writes the text of a screen that the canvas shows completely.
 void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     const UiState& ui = view.ui;
-    if (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog) {
+    if (!ui.dialogs.empty() && !HasHtmlDialog(view)) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
@@ -219,7 +203,6 @@ void BeginHtmlPage(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     UiState& ui = view.ui;
     page.layout = HtmlLayout::kDrawn;
-    page.has_dialog = false;
     if (!page.is_enabled || !view.shows_controls) return;
     bool& has_input = view.ViewState<HtmlPageState>().has_input;
     has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
@@ -231,7 +214,6 @@ void BeginHtmlPage(const View& view) {
     // A recording has only the canvas.
     if (!page.keeps_drawn_layout && !ui.bare_layout && ui.recording_state == Recording::kOff)
         page.layout = LayoutOfPage(view);
-    page.has_dialog = !ui.dialogs.empty() && IsHtmlDialog(ui.dialogs.back(), page.layout);
 }
 
 void WriteHtmlPage(const View& view) {

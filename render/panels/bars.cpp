@@ -298,6 +298,7 @@ const char* LabelOf(const View& view, const TopBarButton& button) {
 }
 
 // What the top bar has after the logo, from left to right, whether it is drawn or HTML.
+// The controls of Present mode are in `DrawPresenterControls`.
 struct TopBarContent {
     std::vector<TopBarButton> tabs{};
     bool has_return_button = false;
@@ -946,7 +947,7 @@ void DrawSaveFailure(const View& view, Vec2 screen) {
 }
 
 void DrawTopMenu(const View& view, Vec2 screen) {
-    if (view.ViewState<HtmlPage>().has_dialog) return ShowTopMenuAsForm(view);
+    if (HasHtmlDialog(view)) return ShowTopMenuAsForm(view);
     UiState& ui = view.ui;
     const Dialog menu = ui.dialogs.back();
     const Theme& theme = view.theme;

@@ -176,7 +176,7 @@ static void ShowDefinitionAsForm(const View& view) {
 }
 
 void DrawDefinition(const View& view, Vec2 screen_size) {
-    if (view.ViewState<HtmlPage>().has_dialog) return ShowDefinitionAsForm(view);
+    if (HasHtmlDialog(view)) return ShowDefinitionAsForm(view);
     const Theme& theme = view.theme;
     const Definition& term = view.ui.DialogState<Definition>();
     // The window covers the screen, so that the tap that closes the card does nothing else.

@@ -285,6 +285,7 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
 // Sets `UiState::layout`.
 void LayOut(const View& view, Vec2 size) {
     UiState& ui = view.ui;
+    ui.layout.is_presentation = view.place().in_present_mode;  // For `UpperSideView`.
     const bool has_timeline_lanes = HasTimelineLanes(view);
     const LayoutOptions options{
         .scale = view.theme.scale,
@@ -644,20 +645,20 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Target hovered_before = std::exchange(ui.picture.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);
     if (!is_in_demo_menu) HandleKeys(context);
+    const std::optional<Dialog> top_dialog = ui.top_dialog();
     WriteHtmlPage(context);
     ImGui::End();
 
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
-    const std::optional<Dialog> drawn_dialog = ui.top_dialog();
     DrawDialogs(context, size);
     EndHtmlPage(context);
     DrawHoveredDefinition(context, size);
     DrawToast(context, ToastPanel(context));
     DrawSaveFailure(context, size);
     ui.keyboard_focus.EndFrame(theme);
-    // One dialog has opened another.
-    if (ui.top_dialog() != drawn_dialog) ui.needs_another_frame = true;
+    // What has been written or drawn may depend on the dialog.
+    if (ui.top_dialog() != top_dialog) ui.needs_another_frame = true;
     return intents;
 }
 

@@ -45,8 +45,7 @@ struct HtmlPage {
     // ---- Set by `DrawScreen` ----
 
     HtmlLayout layout = HtmlLayout::kDrawn;
-    bool has_dialog = false;  // The top dialog is HTML, and is not drawn.
-    std::string forms{};      // Those of the page, which become a part of `kContent`.
+    std::string forms{};  // Those of the page, which become a part of `kContent`.
     std::array<std::string, kPartCount> parts{};
     // Sentences for a screen reader, in order, each ending with a newline. The app removes them.
     std::string announcements{};
@@ -59,6 +58,9 @@ struct HtmlPage {
 [[nodiscard]] inline HtmlLayout HtmlLayoutOf(const View& view) {
     return view.ViewState<HtmlPage>().layout;
 }
+
+// Returns whether the top dialog is a form that the web app shows as HTML, and does not draw.
+[[nodiscard]] bool HasHtmlDialog(const View& view);
 
 // Has `text` announced, unless it was also passed in the previous frame.
 void AnnounceIfNew(const View& view, std::string text);

@@ -150,8 +150,8 @@ struct ResizeCluster {
     bool operator==(const ResizeCluster&) const = default;
 };
 
-// Closes the tool or else the run on screen, and shows the place from which it was opened. Does
-// nothing if there is none.
+// Closes the screen that covers the run. If there is none, closes the run, unless it is the only
+// one. The place below is shown as it was left.
 struct Return {};
 
 // Shows a run from the list of recent work, as it was left.

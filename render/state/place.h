@@ -51,7 +51,7 @@ struct Place {
     bool shows_title_slide = false;  // It comes before the first page of a presented lecture.
     bool shows_all_panels = false;   // In a side run of a lesson or a slide.
 
-    // For `FollowLook` in app/core/workspace/address.h.
+    // For `Workspace::FollowLook`.
     std::optional<PlaceLook> look{};  // When it was last on screen.
     bool was_covered = false;         // Since then.
 };

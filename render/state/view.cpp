@@ -230,6 +230,23 @@ float LessonMagnification(const View& view) {
     return Clamp(window_scale * view.ui.settings.user_ui_scale / view.ui.scale, 1.0F, 1.25F);
 }
 
+bool HasHtmlDialog(const View& view) {
+    const auto& page = view.ViewState<HtmlPage>();
+    if (!page.is_enabled || !view.shows_controls || view.ui.dialogs.empty()) return false;
+    switch (view.ui.dialogs.back()) {
+        case Dialog::kDefinition:
+        case Dialog::kQrCode:
+            return page.layout == HtmlLayout::kLesson;
+        case Dialog::kSpeedMenu:
+        case Dialog::kBranches:
+        case Dialog::kRenameBranch:
+        case Dialog::kAllSlides:
+            return false;
+        default:
+            return true;
+    }
+}
+
 void AnnounceIfNew(const View& view, std::string text) {
     auto& page = view.ViewState<HtmlPage>();
     if (text.empty() || std::ranges::count(page.texts, text) > 0) return;

@@ -198,7 +198,17 @@ class Wanderer {
         if (program_.workspace->place().screen == Screen::kRules) {
             program_.PlayCounterexample();
         } else if (program_.workspace->place().screen == Screen::kRun) {
-            program_.Search(rng_.Below(3) > 0 ? "Change a rule" : "State editor");
+            const std::vector<views::UiIntent> intents{views::ShowRules{},
+                                                       views::ShowRules{},
+                                                       views::OpenScreen{Screen::kStateEditor},
+                                                       views::EditDisk{},
+                                                       views::OpenModelChecker{},
+                                                       views::ShowExperiment{"failover runs 2"},
+                                                       views::OpenScreen{Screen::kScenarios},
+                                                       views::OpenScreen{Screen::kMockExam}};
+            views::ApplyToUiState(ui_, program_.workspace->run_places(),
+                                  intents[rng_.Below(intents.size())]);
+            program_.Settle();
         } else {
             return;
         }
@@ -769,6 +779,34 @@ TEST_CASE("timeline: it names actions in the user's language") {
     program.ui.settings.language = raft::explain::NextLanguage(program.ui.settings.language);
     program.Settle();
     CHECK_FALSE(FindFrameText("crashS3"));
+}
+
+TEST_CASE("places: the sandbox opens with its own tab again") {
+    Program program;
+    program.Do(views::OpenSandbox{});
+    const views::ViewKind tab = DockView(program.ui);
+    program.folder.Write("own.raft", "# view: events\ncluster 3\n");
+    program.Do(views::OpenScenario{"own.raft"});
+    REQUIRE(DockView(program.ui) != tab);
+    program.Do(views::OpenSandbox{});
+    CHECK(DockView(program.ui) == tab);
+}
+
+TEST_CASE("places: a dialog from the palette returns to the tool") {
+    Program program;
+    program.Search("State editor");
+    program.Search("Settings");
+    REQUIRE(program.ui.IsOpen(views::Dialog::kSettings));
+    program.Press(ImGuiKey_Escape);
+    CHECK(program.workspace->place().screen == Screen::kStateEditor);
+}
+
+TEST_CASE("places: the main view of a link stays after its tool is closed") {
+    Program program;
+    core::OpenLink(*program.workspace, program.ui, "#open=rules&stage=logs");
+    program.Settle();
+    program.Press(ImGuiKey_Escape);
+    CHECK(program.ui.settings.stage_view == views::ViewById("logs"));
 }
 
 TEST_CASE("places: the history from an answer key can be played again") {

@@ -1,4 +1,4 @@
-// Keeps the look of places, and chooses between an open run and a new one for a link.
+// Chooses between an open run and a new one for a link.
 #include "app/core/workspace/address.h"
 
 #include <algorithm>
@@ -71,9 +71,7 @@ Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const 
     while (workspace.run().script().kind == RunKind::kCounterexample &&
            workspace.origin() != nullptr)
         workspace.Apply(views::Return{});
-    FollowLook(workspace, ui.settings);
     ApplyLinkAppearance(link, workspace, ui);
-    FollowLook(workspace, ui.settings);
     if (link.embedded_script.empty()) return Done{};
     views::WatchRun watch{.from_current_state = false};
     for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
@@ -112,17 +110,6 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
 
 }  // namespace
 
-void FollowLook(Workspace& workspace, views::Settings& settings) {
-    views::Place& place = workspace.place();
-    if (std::exchange(place.was_covered, false) && place.look) {
-        // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
-        if (place.in_present_mode) settings.theme = place.look->theme;
-        settings.stage_view = place.look->stage_view;
-        settings.dock_view = place.look->dock_view;
-    }
-    place.look = {settings.theme, settings.stage_view, settings.dock_view};
-}
-
 void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
               const LinkContext& context) {
     if (text == "#") {
@@ -135,7 +122,6 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
     if (!opened.ok()) ui.toast_text = opened.error().In(ui.settings.language);
     if (!opened.ok() || context.is_on_top || link.value().opened_screen == views::Screen::kRules)
         return;
-    FollowLook(workspace, ui.settings);  // The link decides, and not the place of a return.
     ApplyLinkAppearance(link.value(), workspace, ui);
 }
 

@@ -1,4 +1,4 @@
-// Places: how they look, where a link leads, and the address of what is on screen.
+// Where a link leads, and the address of what is on screen.
 #pragma once
 
 #include <string>
@@ -7,10 +7,6 @@
 #include "render/state/ui_state.h"
 
 namespace app::core {
-
-// If the user has returned to the current place, gives `settings` the look that it had. Otherwise
-// notes their look as that of the place. Call it before either changes.
-void FollowLook(Workspace& workspace, views::Settings& settings);
 
 struct LinkContext {
     // The link leads to a place in the user's own work: a lesson keeps their answers, and an open

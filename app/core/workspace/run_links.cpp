@@ -66,6 +66,7 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
 }
 
 void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState& ui) {
+    workspace.FollowLook(ui.settings);
     ui.settings.language = link.language.value_or(ui.settings.language);
     ui.settings.theme = link.theme.value_or(ui.settings.theme);
     if (link.main_view) views::PutOnStage(ui, *link.main_view);
@@ -76,6 +77,7 @@ void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState&
                                      ? link.opened_screen.value_or(views::Screen::kRun)
                                      : views::Screen::kExperiments;
     ui.dialogs.clear();
+    workspace.FollowLook(ui.settings);
     workspace.OpenScreen(screen);
     if (screen == views::Screen::kRules) ui.changed_rules = link.changed_rules;
     if (screen == views::Screen::kExperiments) ui.experiment_arguments = link.experiment_arguments;

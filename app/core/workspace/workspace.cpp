@@ -53,6 +53,17 @@ views::PlaceStack Workspace::AllPlaces() const {
     return places;
 }
 
+void Workspace::FollowLook(views::Settings& settings) {
+    views::Place& place = run_places().back();
+    if (std::exchange(place.was_covered, false) && place.look) {
+        // The class must see its slide as before. Elsewhere, a new theme is the user's preference.
+        if (place.in_present_mode) settings.theme = place.look->theme;
+        settings.stage_view = place.look->stage_view;
+        settings.dock_view = place.look->dock_view;
+    }
+    place.look = {settings.theme, settings.stage_view, settings.dock_view};
+}
+
 void Workspace::PresentScript() {
     for (std::size_t i = script_index(); i < stack_.size(); ++i) {
         views::Place& lowest = stack_[i].places.front();
@@ -94,6 +105,7 @@ void Workspace::CloseFrom(std::size_t index) {
         if (!IsSandbox(closed)) continue;
         closed.run->document().Pause();
         closed.run->document().MarkNoticeOutdated();
+        closed.is_introduced = false;
         closed_sandbox_ = std::move(closed);
     }
 }

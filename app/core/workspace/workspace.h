@@ -15,6 +15,7 @@
 #include "app/core/workspace/open_run.h"
 #include "raft/course/catalog/student_progress.h"
 #include "render/state/intent.h"
+#include "render/state/settings.h"
 
 namespace app::core {
 
@@ -78,6 +79,10 @@ class Workspace {
     // Returns the places of all open runs, from the bottom.
     [[nodiscard]] views::PlaceStack AllPlaces() const;
     void OpenScreen(views::Screen screen) { OpenScreenIn(run_places(), screen); }
+    // After a return, gives `settings` the look that the place had. Then notes their look as that
+    // of the place. Call it between a change of `settings` and a change of the place, in either
+    // order.
+    void FollowLook(views::Settings& settings);
     // Shows the script on screen in Present mode. Below a tool, that waits for the return.
     void PresentScript();
     // Sets `OpenRun::is_introduced` of the script on screen, and returns its previous value.
