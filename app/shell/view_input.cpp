@@ -270,7 +270,9 @@ std::optional<views::AppState> AdvanceDemo(views::Screen screen, views::UiState&
     const ImGuiIO& io = ImGui::GetIO();
     const bool had_input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
-    demo->Advance(elapsed, had_input, ui.settings.reduced_motion);
+    // The tour must not crash the server whose menu the user is reading.
+    const bool has_menu = ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
+    demo->Advance(has_menu ? 0 : elapsed, had_input, ui.settings.reduced_motion);
     views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
     state.narration.kind = core::RunKind::kInset;
     // The sentences and cards for events use terms that a newcomer has not met yet.

@@ -536,7 +536,7 @@ std::vector<ActionSpec> AppearanceActions() {
 // ---- Application ----
 
 void GoToSandbox(const View& view) {
-    view.Open(Screen::kRun);
+    view.ui.dialogs.clear();
     view.PostIntent(OpenSandbox{});
 }
 

@@ -1,5 +1,5 @@
-// The table of UI actions, from which the keyboard shortcuts, the command palette, the menus
-// and the help dialog are generated.
+// The table of UI actions, from which the keyboard shortcuts, the command palette and the help
+// dialog are generated. The menus and bars in render/panels/bars.cpp name the actions they offer.
 //
 // A new action is a row in actions.cpp. The field of a toggle belongs in `UiState`, or in
 // `Settings` if it is saved.
@@ -99,7 +99,7 @@ enum class Action : std::uint8_t {
 };
 
 // Where an action is available. `kTasks`: outside lessons, and in a lesson while the reader
-// controls the cluster. `kSandbox`: outside lessons only, since a lesson has no panels.
+// controls the cluster. `kSandbox`: outside lessons and slides, since those have no panels.
 enum class ActionScope : std::uint8_t { kEverywhere, kTasks, kSandbox };
 
 // One UI action: its labels, its shortcuts and its handler.

@@ -242,10 +242,7 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
 void DrawAddBookmark(const View& view, float width) {
     const Theme& theme = view.theme;
     BranchRow row(view, width);
-    if (row.RowButton("###add-bookmark", 0)) {
-        view.ui.Close(Dialog::kBranches);
-        view.ui.Open(Dialog::kBookmark);
-    }
+    if (row.RowButton("###add-bookmark", 0)) view.ui.Open(Dialog::kBookmark);
     row.DrawLeadingIcon(Icon::kPlus, theme.accent);
     row.DrawLabel(view.Say(_("Add a bookmark")),
                   {theme.accent, theme.font_size.small, FontKind::kSemiBold});

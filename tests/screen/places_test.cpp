@@ -11,6 +11,7 @@
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/open_script.h"
 #include "app/core/workspace/start.h"
+#include "app/shell/view_input.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
@@ -807,6 +808,35 @@ TEST_CASE("places: the main view of a link stays after its tool is closed") {
     program.Settle();
     program.Press(ImGuiKey_Escape);
     CHECK(program.ui.settings.stage_view == views::ViewById("logs"));
+}
+
+TEST_CASE("places: the sandbox returns to the start page, and not to a lecture that was left") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.workspace->OpenScreen(Screen::kStart);
+    program.Settle();
+    for (const char* const label : {"Sandbox", "Back to the start page", "Resume"})
+        program.Click(label);
+    CHECK(program.workspace->place().in_present_mode);
+}
+
+TEST_CASE("places: a new bookmark returns to the history, which lists it") {
+    Program program;
+    for (const char* const label : {"History", "Add a bookmark"}) program.Click(label);
+    program.driver->Type("mine\n");
+    program.Settle();
+    CHECK(FindFrameText("mine"));
+}
+
+TEST_CASE("start page: its cluster waits while the menu of a server is open") {
+    Program program;
+    program.ui.settings.reduced_motion = false;
+    program.workspace->OpenScreen(Screen::kStart);
+    program.Settle();
+    program.Click("S3");
+    REQUIRE(FindFrameText("Crash"));
+    for (int i = 0; i < 100; ++i) program.driver->DrawFrame(raft::sim::kSecond / 10);
+    CHECK(shell::DemoOf(program.ui)->workspace().run().cluster().now() < raft::sim::kSecond / 10);
 }
 
 TEST_CASE("places: the history from an answer key can be played again") {

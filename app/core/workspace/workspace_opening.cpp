@@ -206,9 +206,10 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
 
 void Workspace::OpenSandbox() {
     if (SandboxIndex() < stack_.size()) return ReturnToRun(SandboxIndex());
-    // A lecturer comes back to the slide.
+    // A lecturer comes back to the slide, or to the screen that covers it.
     const Placement placement =
         script_run().script().kind == RunKind::kLecture ? Placement::kOnTop : Placement::kAlone;
+    if (placement == Placement::kAlone) OpenScreen(views::Screen::kRun);
     if (closed_sandbox_) {
         ForgetEditedFile(*closed_sandbox_);
         return Show(*std::exchange(closed_sandbox_, std::nullopt), placement);
