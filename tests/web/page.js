@@ -984,6 +984,46 @@ testAll('Back returns to the slide, and a changed rule and its run survive a rel
 });
 
 if (name === 'chromium') {
+  testAll('at random, Back returns from every screen to where it came from, also after Forward', async () => {
+    let seed = Number(process.env.RAFTARIUM_WEB_SEED ?? 1);
+    const below = count => (seed = seed * 48271 % 2147483647) % count;
+    const here = () => run(() => `${document.title} ${read('address')} ${dialog.open}`);
+    const go = async (delta, place, steps) => {
+      await run(one => history.go(one), delta);
+      await until(`"${place}" after ${steps.join(', ')}`, async () => await here() === place);
+      await waitForIdle();
+    };
+    const kTools = ['change a rule', 'state editor', 'experiments', 'model checker'];
+    for (const link of ['', kMoment, '#lecture-1&page=5', `${kElectionLesson}&page=2`]) {
+      await visit(link, {still: true});
+      for (let round = 0; round < (runsExtended ? 6 : 2); ++round) {
+        const first = ['scenarios', 'mock exam', 'log repair'][below(3)];
+        // Neither a lesson nor a slide offers the model checker.
+        const tools = kTools.slice(0, link === kMoment && first !== 'log repair' ? 4 : 3);
+        const steps = [first, ...tools.splice(below(tools.length), 1), tools[below(tools.length)], 'settings']
+            .filter(() => below(3) > 0);
+        const origins = [];
+        for (const words of steps) {
+          origins.push(await here());
+          await run(() => document.activeElement.blur());  // A text field keeps its keys.
+          await palette(words);
+          await until(`"${words}" to open`, async () => await here() !== origins.at(-1));
+          await waitForIdle();
+        }
+        while (origins.length > 0) {
+          const [left, index] = [await here(), await run(() => entryIndex)];
+          const origin = origins.pop();
+          await go(-1, origin, [link, ...steps, 'back']);
+          // What has no address has no entry to go forward to.
+          if (origins.length > 0 || left.split(' ').at(-2) === origin.split(' ').at(-2)) continue;
+          assert.equal(await run(() => entryIndex), index - 1);
+          await go(1, left, [link, ...steps, 'back', 'forward']);
+          await go(-1, origin, [link, ...steps, 'back', 'forward', 'back']);
+        }
+      }
+    }
+  });
+
   // Runs in the page. Takes one step in the lesson, with `luck` from 0 to 1. If that was an attempt at
   // a question or task, returns its page and whether it was right.
   const studyOneStep = luck => {
