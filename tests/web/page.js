@@ -994,12 +994,13 @@ if (name === 'chromium') {
       await waitForIdle();
     };
     const kTools = ['change a rule', 'state editor', 'experiments', 'model checker'];
-    for (const link of ['', kMoment, '#lecture-1&page=5', `${kElectionLesson}&page=2`]) {
+    const kSandbox = '#open=sandbox';
+    for (const link of ['', kSandbox, '#lecture-1&page=5', `${kElectionLesson}&page=2`]) {
       await visit(link, {still: true});
       for (let round = 0; round < (runsExtended ? 6 : 2); ++round) {
         const first = ['scenarios', 'mock exam', 'log repair'][below(3)];
         // Neither a lesson nor a slide offers the model checker.
-        const tools = kTools.slice(0, link === kMoment && first !== 'log repair' ? 4 : 3);
+        const tools = kTools.slice(0, link === kSandbox && first !== 'log repair' ? 4 : 3);
         const steps = [first, ...tools.splice(below(tools.length), 1), tools[below(tools.length)], 'settings']
             .filter(() => below(3) > 0);
         const origins = [];
