@@ -19,8 +19,9 @@ void OpenScreenIn(PlaceStack& places, Screen screen) {
     const auto first_closed =
         is_tool ? std::ranges::find(places, screen, &Place::screen) : places.begin();
     if (first_closed == places.end()) return places.push_back(Cover(places.back(), screen));
-    // This is no return, so the current mode stays.
-    places.erase(first_closed, places.end() - 1);
+    places.erase(first_closed + 1, places.end());
+    // It has its mode again, but not its look: the user may be opening it to show another tab.
+    places.back().was_covered = false;
     places.back().screen = screen;
 }
 

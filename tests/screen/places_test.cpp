@@ -839,6 +839,17 @@ TEST_CASE("start page: its cluster waits while the menu of a server is open") {
     CHECK(shell::DemoOf(program.ui)->workspace().run().cluster().now() < raft::sim::kSecond / 10);
 }
 
+TEST_CASE("places: the address of a slide leads from the exam back to Present mode") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.Do(views::GoToSlide{5});
+    program.Search("Mock exam");
+    core::OpenLink(*program.workspace, program.ui, "#lecture-1&page=5",
+                   {.is_for_student = true, .is_revisit = true});
+    program.Settle();
+    CHECK(program.workspace->place().in_present_mode);
+}
+
 TEST_CASE("places: the history from an answer key can be played again") {
     Program program;
     program.Search("State editor");
