@@ -14,7 +14,7 @@ raftarium_library(app
     storage/autosaves.cpp
     storage/background_save.cpp
     storage/export_paths.cpp
-    storage/settings.cpp
+    storage/settings_file.cpp
     runs/analyses.cpp
     runs/document.cpp
     runs/document_steps.cpp

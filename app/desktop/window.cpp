@@ -18,7 +18,7 @@
 
 #include "app/cli/subcommands.h"
 #include "app/core/scripts/scenarios.h"
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 #include "app/core/workspace/run_links.h"
 #include "app/core/workspace/start.h"
 #include "app/core/workspace/workspace.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 #include "app/shell/frame.h"
 #include "app/shell/projector.h"
 #include "render/widgets/geometry.h"

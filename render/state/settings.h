@@ -1,6 +1,6 @@
 // `Settings`: what the user has chosen, and finds again at the next launch.
 //
-// A new setting also needs a key in app/core/storage/settings.cpp.
+// A new setting also needs a key in app/core/storage/settings_file.cpp.
 #pragma once
 
 #include <cstdint>

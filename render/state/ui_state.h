@@ -148,7 +148,7 @@ struct UiState {
         return dialog_states[State::kDialog].template Of<State>();
     }
 
-    // ---- Saved; see app/core/storage/settings.h ----
+    // ---- Saved; see app/core/storage/settings_file.h ----
 
     Settings settings{};
     raft::course::StudentProgress progress{};

@@ -11,7 +11,7 @@
 #include "app/cli/subcommands.h"
 #include "app/core/runs/export_script.h"
 #include "app/core/scripts/scenarios.h"
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/output_files.h"

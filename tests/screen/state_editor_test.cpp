@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/core/scripts/link.h"
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 #include "app/core/workspace/address.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure.h"

@@ -1,5 +1,5 @@
 // Tests saved UI settings: every value round-trips, and invalid values are ignored.
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 
 #include <doctest/doctest.h>
 

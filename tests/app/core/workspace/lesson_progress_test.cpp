@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 #include "app/core/workspace/start.h"
 #include "app/shell/dispatch.h"
 #include "app/shell/follow_workspace.h"

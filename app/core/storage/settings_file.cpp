@@ -1,6 +1,6 @@
 // Converts the settings and the progress to and from JSON, validating each value.
 // Unknown keys are ignored.
-#include "app/core/storage/settings.h"
+#include "app/core/storage/settings_file.h"
 
 #include <algorithm>
 #include <cmath>
