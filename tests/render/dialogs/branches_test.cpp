@@ -86,6 +86,8 @@ TEST_CASE("branches: the bookmark button asks for a name, and suggests the curre
     ClickWithMouseOnly(screen, {"###add-bookmark"});
     CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::SetBookmark{"300.0 ms"}));
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kBookmark));
+    CHECK(screen.ui.top_dialog() == Dialog::kBranches);
+    screen.Press(ImGuiKey_Escape);
     ClickWithMouseOnly(screen, {"###add-bookmark"});
     screen.Type("the \"split\" vote");
     CHECK(ClickItem(screen, WindowRect("###line-sheet"), {"###save"}) ==
