@@ -197,25 +197,27 @@ bool DescribeSearch(Form& form, std::string& query) {
 
 struct FeaturedScenario {
     const char* id = "";
-    int pictured_text = 1;  // Its picture shows the cluster at this text of the script, from 1.
+    int pictured_text = 1;    // Its picture shows the cluster at this text of the script, from 1.
+    bool shows_logs = false;  // Instead of the servers.
 };
 
 constexpr FeaturedScenario kFeaturedScenarios[] = {
-    {"first-election", 2}, {"leader-crash", 5},       {"split-vote", 2},
-    {"replication", 2},    {"minority-partition", 3}, {"log-repair-naive", 2},
-    {"figure-8", 4},       {"stale-read", 6},         {"leader-lease", 4},
-    {"snapshot", 5},       {"joint-consensus", 3},    {"symptom-partial-partition", 2}};
+    {"first-election", 2},    {"leader-crash", 5},       {"split-vote", 2},
+    {"replication", 2, true}, {"minority-partition", 3}, {"log-repair-naive", 2, true},
+    {"figure-8", 4, true},    {"stale-read", 6},         {"leader-lease", 4},
+    {"snapshot", 5, true},    {"joint-consensus", 3},    {"symptom-partial-partition", 2}};
 
 // The pictures are laid out at this size, and then scaled to their cards.
 constexpr Vec2 kFeaturedPictureSize{500, 320};
 
 // Runs the scenario up to its pictured text, and records the picture of its cluster.
-std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& scenario, int text) {
+std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& scenario,
+                                             const FeaturedScenario& featured) {
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history;
     raft::sim::ScriptRunner runner(
         std::get<raft::sim::Script>(raft::sim::ParseScript(scenario.script_text)));
-    while (text > 0 && !runner.finished(history))
+    for (int text = featured.pictured_text; text > 0 && !runner.finished(history);)
         text -= runner.RunSlice(history, /*stop_at_narration=*/true) == Stop::kNarrated ? 1 : 0;
     RecentEvents no_events;
     const AppState app_state{.history = history, .recent_events = no_events};
@@ -239,6 +241,13 @@ std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& s
     small_view.style.prefers_large_discs = true;
     ImguiCanvas metrics = WindowCanvas(view);
     const auto picture = std::make_shared<DisplayList>(metrics);
+    if (featured.shows_logs) {
+        small_view.style.parts |= 1U << static_cast<unsigned>(raft::sim::ScreenPart::kTerms);
+        small_view.style.stretches_entries = true;
+        small_view.style.log_font_size = theme.font_size.title;
+        DrawStillLogs(small_view, *picture, {{}, kFeaturedPictureSize});
+        return picture;
+    }
     const RingScene scene = RingSceneOf(small_view, *picture, {{}, kFeaturedPictureSize});
     PaintCluster(small_view, *picture, scene);
     PaintMessages(small_view, *picture, scene);
@@ -265,7 +274,7 @@ void DescribeFeaturedScenarios(Form& form) {
             auto& picture =
                 view.ViewState<Pictures>()
                     .all[{featured.id, view.ui.settings.theme, view.ui.settings.language}];
-            if (picture == nullptr) picture = PictureOf(view, *scenario, featured.pictured_text);
+            if (picture == nullptr) picture = PictureOf(view, *scenario, featured);
             canvas.FillRect(box, theme.corner_radius, theme.stage_fill);
             picture->DrawOn(canvas, box.min, scale);
         };

@@ -12,6 +12,8 @@ namespace render::views {
 
 void DrawRing(const PictureView& view, const Rect& area);
 void DrawLogs(const PictureView& view, const Rect& area);
+// Draws the logs on any canvas, without motion or input.
+void DrawStillLogs(const PictureView& view, Canvas& canvas, const Rect& area);
 // Adds the logs of `view`'s cluster to `form`, as a static, full-width picture.
 void AddLogsPicture(Form& form, const PictureView& view);
 // The same for `clusters[index]`, as one panel of a sequence. All panels have the same columns, and

@@ -246,16 +246,6 @@ void DrawScene(const PictureView& view, const Rect& area) {
     PaintLogFooter(view, canvas, *scene, window.DrawProgressLink(canvas));
 }
 
-void DrawStillLogs(const PictureView& view, Canvas& canvas, const Rect& area) {
-    LogMotion still;
-    std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
-    if (!scene) return;
-    scene->comparison.reset();  // This picture is not about the event in focus.
-    PaintLogHeader(view, canvas, *scene);
-    PaintLogRows(view, canvas, *scene);
-    PaintLogFooter(view, canvas, *scene, area.max.x);
-}
-
 // Returns the terms of each server's latest entries, for a screen reader.
 std::string DescribeLogs(const PictureView& view) {
     constexpr Index kEntriesMax = 10;
@@ -286,6 +276,16 @@ void DrawLogs(const PictureView& view, const Rect& area) {
     BeginPanel("###logs", area, view.style.log_background);
     DrawScene(view, area);
     EndPanel();
+}
+
+void DrawStillLogs(const PictureView& view, Canvas& canvas, const Rect& area) {
+    LogMotion still;
+    std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
+    if (!scene) return;
+    scene->comparison.reset();  // This picture is not about the event in focus.
+    PaintLogHeader(view, canvas, *scene);
+    PaintLogRows(view, canvas, *scene);
+    PaintLogFooter(view, canvas, *scene, area.max.x);
 }
 
 void AddLogsPicture(Form& form, const PictureView& view) {
