@@ -217,13 +217,8 @@ void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::s
     const auto position = [&](std::size_t line) {
         return first_line_position + Vec2{0, line_height * static_cast<float>(line)};
     };
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (view.OnSlide()) {
-            DrawWithSubscripts(canvas, position(i), lines[i], style);
-        } else {
-            canvas.Text(position(i), lines[i], style);
-        }
-    }
+    for (std::size_t i = 0; i < lines.size(); ++i)
+        DrawWithSubscripts(canvas, position(i), lines[i], style);
     // An audience cannot point at a term.
     if (!view.shows_controls || view.OnSlide()) return;
     const Theme& theme = view.theme;
@@ -246,11 +241,11 @@ void DrawLinesWithTerms(const View& view, Canvas& canvas, std::span<const std::s
             const Vec2 at = position(i);
             float left = at.x;
             if (style.align != Align::kLeft)
-                left -= underline_canvas.MeasureText(line, style).x * AlignFraction(style.align);
+                left -=
+                    WidthWithSubscripts(underline_canvas, line, style) * AlignFraction(style.align);
             const auto x_of = [&](std::size_t offset) {
-                return left +
-                       underline_canvas.MeasureText(line.substr(0, offset - line_offsets[i]), style)
-                           .x;
+                return left + WidthWithSubscripts(underline_canvas,
+                                                  line.substr(0, offset - line_offsets[i]), style);
             };
             const Rect rect{{x_of(begin), at.y - line_height / 2},
                             {x_of(end), at.y + line_height / 2}};
