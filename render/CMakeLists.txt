@@ -58,7 +58,6 @@ raftarium_library(render_views
     panels/timeline_strip.cpp
     panels/toast.cpp
     panels/why_not_card.cpp
-    course/branch_logs.cpp
     course/choice_buttons.cpp
     course/illustration.cpp
     course/large_text.cpp

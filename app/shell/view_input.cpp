@@ -66,17 +66,6 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
     return cache.items;
 }
 
-// Returns whether highlighting all changes since `earlier` would bury the subject of a page. An
-// election together with new entries changes nearly everything, and a violation has its own marks.
-bool HasTooManyChanges(const raft::sim::Cluster& earlier, const raft::sim::Cluster& cluster) {
-    if (cluster.violations().size() > earlier.violations().size()) return true;
-    const auto last_entry = [](const raft::sim::Server& server) {
-        return server.node().log().last();
-    };
-    return cluster.highest_term() > earlier.highest_term() &&
-           !std::ranges::equal(earlier.servers(), cluster.servers(), {}, last_entry, last_entry);
-}
-
 // What the views take from the figure commands of the script that was shown last.
 struct ScriptFigure {
     std::size_t document_id = 0;
@@ -168,14 +157,8 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
 void AddEarlierCluster(Run& run, views::AppState& app_state) {
     if (app_state.scrubber.is_rewound) return;
     Document& document = run.document();
-    const core::Activity activity = run.lesson().activity();
-    if (activity == core::Activity::kOnPage || activity == core::Activity::kInScene) {
-        const auto* const cursor = run.lesson().lesson_runner().PreviousPageCursor();
-        const auto* const earlier = cursor != nullptr ? document.ClusterAt(*cursor) : nullptr;
-        if (earlier != nullptr && !HasTooManyChanges(*earlier, run.cluster()))
-            app_state.earlier_cluster = earlier;
-        return;
-    }
+    // The author of a page chooses what it highlights.
+    if (run.lesson().ProtectsPages()) return;
     // Of all playback, only a video at its automatic pace lingers on a round. A highlight would
     // otherwise flicker, and so it would under load.
     const bool lingers = document.ignores_script_pauses() &&

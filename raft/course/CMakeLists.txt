@@ -6,7 +6,6 @@ raftarium_library(raft_course
     help/glossary.cpp
     help/search_index.cpp
     help/suggestion.cpp
-    lessons/advice.cpp
     lessons/animation_pace.cpp
     lessons/choices.cpp
     lessons/example.cpp

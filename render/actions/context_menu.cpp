@@ -12,6 +12,7 @@
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/script/command_table.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
 #include "render/picture/parts/cluster_display.h"
@@ -330,41 +331,34 @@ void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float
 
 // ---- In a lesson ----
 
-// Returns whether both commands are of the same kind. Adding and removing a member differ.
-bool IsLike(const sim::Command& command, const sim::Command& other) {
-    if (&command.type() != &other.type()) return false;
-    const auto* const change_members = command.As<sim::ChangeMembers>();
-    return change_members == nullptr ||
-           change_members->change.kind == other.As<sim::ChangeMembers>()->change.kind;
-}
-
-// Returns whether a lesson offers `row`: a few basic faults, and the commands that its task needs.
+// Returns whether a lesson offers `row`: in a task, what that allows, and elsewhere the basics.
 bool IsForLesson(const MenuRow& row, const Narration& narration) {
     const auto* const command = row.intent.As<sim::Command>();
     if (row.submenu || command == nullptr) return false;
     // A task may depend on why a membership change is refused, so that row stays, with its reason.
     if (!row.disabled_reason.empty() && !command->Is<sim::ChangeMembers>()) return false;
-    if (const auto* const crash = command->As<sim::Crash>()) return !crash->stage && !crash->torn;
-    if (const auto* const cut = command->As<sim::Cut>()) {
-        return !cut->one_way && (cut->client == raft::ClientId{} ||
-                                 std::ranges::count(narration.solution, *command) > 0);
-    }
-    if (const auto* const read = command->As<sim::GetValue>();
-        read != nullptr && read->mode != raft::ReadMode::kReadIndex)
-        return false;
-    if (narration.kind == RunKind::kInset && command->Is<sim::Isolate>()) return true;
-    using raft::course::LessonOffer;
-    const LessonOffer offer = raft::course::OfferInLessons(*command);
-    if (offer == LessonOffer::kAlways ||
-        (offer == LessonOffer::kInOwnRun && (narration.in_side_run || narration.allows_side_run)))
+    // Only the plainest form of each command is offered.
+    const auto* const crash = command->As<sim::Crash>();
+    const auto* const cut = command->As<sim::Cut>();
+    const auto* const read = command->As<sim::GetValue>();
+    if ((crash != nullptr && (crash->stage || crash->torn)) ||
+        (cut != nullptr && (cut->one_way || cut->client != raft::ClientId{})) ||
+        (read != nullptr && read->mode != raft::ReadMode::kReadIndex))
+        return std::ranges::count(narration.solution, *command) > 0;
+    if (narration.state == Narration::State::kTask)
+        return narration.TaskAllows(CommandSpecOf(*command).keyword);
+    // `PutRequestedRowFirst` takes its label from this row.
+    if (narration.requested_action &&
+        &narration.requested_action->command.type() == &command->type())
         return true;
-    return std::ranges::any_of(narration.solution, [&](const sim::Command& solution_step) {
-        return IsLike(solution_step, *command);
-    });
+    return command->Is<sim::Crash, sim::Restart, sim::Resume, sim::FireTimeout, sim::Cut, sim::Heal,
+                       sim::Isolate, sim::Drop, sim::Deliver>() ||
+           (narration.kind != RunKind::kInset &&
+            command->Is<sim::ClientCommand, sim::GetValue, sim::Release>());
 }
 
-// Adds rows for single links of server `id`, if the task needs them. A link across a partition is
-// not drawn, and the others are hard to hit with a finger.
+// Adds rows for single links of server `id`, if the solution needs them. A link across a partition
+// is not drawn, and the others are hard to hit with a finger.
 void AddSingleLinkRows(const View& view, NodeId id, Menu& menu) {
     const auto& solution = view.app_state.narration.solution;
     const bool solution_cuts_link = std::ranges::any_of(solution, &sim::Command::Is<sim::Cut>);
@@ -415,48 +409,18 @@ void PutRequestedRowFirst(const View& view, const Target& target, Menu& menu) {
         menu.rows.insert(menu.rows.begin(), std::move(first));
 }
 
-// Returns the server that a client request is addressed to; nullopt for other commands.
-std::optional<NodeId> RecipientOf(const sim::Command& command) {
-    if (const auto* const put = command.As<sim::ClientCommand>()) return put->to;
-    const auto* const get = command.As<sim::GetValue>();
-    return get != nullptr ? get->from : std::nullopt;
-}
-
-// The menu, and the row in it, that a student would use to issue a command.
-struct ShownMenu {
-    Vec2 position{};
-    Menu menu{};
-    std::size_t row = 0;
-};
-
-ShownMenu MenuWith(const View& view, const sim::Command& command) {
-    const std::vector<Vec2>& centers = view.ViewState<PictureBoxes>().server_centers;
-    for (Slot a = 0; a < centers.size(); ++a) {
-        for (Slot b = a; b < centers.size(); ++b) {
-            Menu menu = LessonMenuOf(
-                view, a == b ? Target{TargetKind::kServer, a, 0} : Target{TargetKind::kLink, a, b});
-            for (std::size_t row = 0; row < menu.rows.size(); ++row) {
-                const auto& row_command = *menu.rows[row].intent.As<sim::Command>();
-                // The lesson's script may write a different value than the menu would.
-                const bool is_same_request = IsLike(row_command, command) &&
-                                             RecipientOf(row_command) &&
-                                             RecipientOf(row_command) == RecipientOf(command);
-                if (!is_same_request && row_command != command) continue;
-                if (const auto* const put = command.As<sim::ClientCommand>())
-                    menu.rows[row].label = ProposeLabel(view, *put);
-                return {Lerp(centers[a], centers[b], 0.5F), menu, row};
-            }
-        }
-    }
-    return {view.ViewState<LessonLayout>().illustration_area.center(),
-            {.title = view.Say(_("Type this command")), .rows = {{.label = sim::Print(command)}}}};
-}
-
-void DrawMouseCursor(const View& view, Vec2 tip, bool is_pressed) {
-    const Theme& theme = view.theme;
-    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    if (is_pressed) canvas.Disc(tip, 16 * theme.scale, theme.accent.WithAlpha(0.35F));
-    DrawPointerArrow(canvas, theme, tip, theme.text);
+// Delivers the message whose menu is about to open, if the page asks for that or offers nothing
+// else. Returns whether it did.
+bool DeliversAtOnce(const View& view) {
+    Target& target = view.ui.picture.menu_target;
+    if (target.kind != TargetKind::kMessage || !view.InLessonOrSlide()) return false;
+    const std::vector<MenuRow> rows = LessonMenuOf(view, target).rows;
+    if (rows.empty() || !(rows.front().is_requested || rows.size() == 1) ||
+        !rows.front().intent.As<sim::Command>()->Is<sim::Deliver>())
+        return false;
+    PerformMenuRow(view, rows.front());
+    target = {};
+    return true;
 }
 
 }  // namespace
@@ -566,6 +530,7 @@ void DrawMenu(const View& view) {
         ui.picture.menu_popup_opened = false;
         return;
     }
+    if (!ui.picture.menu_popup_opened && DeliversAtOnce(view)) return;
     auto& request = view.ViewState<ClusterMenuRequest>();
     if (!ui.picture.menu_popup_opened) {
         state.initial_submenu = std::exchange(request.submenu, Submenu::kMain);
@@ -618,56 +583,6 @@ void DrawMenu(const View& view) {
         ui.picture.menu_target = {};
         ui.picture.menu_popup_opened = false;
     }
-}
-
-void DrawShownStep(const View& view) {
-    const Theme& theme = view.theme;
-    const Narration& narration = view.app_state.narration;
-    const auto& [command, progress] = *narration.solution_step;
-    // The pointer and its menu lie above all windows, and would cover a dialog.
-    if (!IsAction(command) || IsModalOpen(view)) return;
-    const LessonLayout& lesson_layout = view.ViewState<LessonLayout>();
-    // The pointer arrives, clicks, moves to the row and clicks again, at these fractions of the
-    // time.
-    constexpr float kPointerArrivesAt = 0.3F;
-    constexpr float kMenuOpensAt = 0.4F;
-    constexpr float kRowReachedAt = 0.7F;
-    constexpr float kRowClickedAt = 0.88F;
-    const auto pointer_between = [&](Vec2 from, Vec2 to, float fraction) {
-        return Lerp(from, to, view.ui.settings.reduced_motion ? 1 : std::min(fraction, 1.0F));
-    };
-    const Vec2 rest_position{lesson_layout.illustration_area.center().x,
-                             lesson_layout.illustration_area.max.y};
-    for (std::size_t i = 0; i < lesson_layout.choice_centers.size(); ++i) {
-        if (narration.choices[i].option_command != command) continue;
-        return DrawMouseCursor(view,
-                               pointer_between(rest_position, lesson_layout.choice_centers[i],
-                                               progress / kRowReachedAt),
-                               progress > kRowClickedAt);
-    }
-    const auto [position, menu, chosen_row] = MenuWith(view, command);
-    if (progress < kMenuOpensAt)
-        return DrawMouseCursor(
-            view, pointer_between(rest_position, position, progress / kPointerArrivesAt),
-            progress > kPointerArrivesAt);
-    const Vec2 size = MenuSize(view, menu);
-    ImGui::SetNextWindowPos(ToImgui(MenuBox(view, size, position).min));
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    ImGui::BeginTooltip();  // Looks like a menu but takes no input.
-    DrawMenuHeading(view, menu.title, TakeMenuSpace(size.x, MenuTitleHeight(theme)));
-    Vec2 row_position{};
-    for (std::size_t i = 0; i < menu.rows.size(); ++i) {
-        DrawMenuRow(view, menu.rows[i], i == chosen_row && progress > kRowReachedAt, size.x);
-        if (i == chosen_row)
-            row_position = FromImgui(ImGui::GetItemRectMax()) -
-                           Vec2{kMenuRowHeight, kMenuRowHeight / 2} * theme.scale;
-    }
-    ImGui::EndTooltip();
-    ImGui::PopStyleVar();
-    DrawMouseCursor(view,
-                    pointer_between(position, row_position,
-                                    (progress - kMenuOpensAt) / (kRowReachedAt - kMenuOpensAt)),
-                    progress > kRowClickedAt);
 }
 
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color) {

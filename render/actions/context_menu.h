@@ -17,15 +17,11 @@ void DrawMenuSeparator(const View& view, float width);
 bool DrawDialogRow(const View& view, const MenuRow& row, bool is_selected = false);
 [[nodiscard]] float MenuRowHeight(const View& view, const MenuRow& row, float width);
 
-// Screen positions from the last frame, used to place menus and the "Show solution" pointer.
+// From the last frame, to place menus.
 struct LessonLayout {
     Rect illustration_area{};
-    std::vector<Vec2> choice_centers{};
 };
 
-// Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::solution_step` is
-// set.
-void DrawShownStep(const View& view);
 // Draws a mouse pointer.
 void DrawPointerArrow(Canvas& canvas, const Theme& theme, Vec2 tip, Color color);
 

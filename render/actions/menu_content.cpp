@@ -292,10 +292,10 @@ void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& in_
     const sim::MessageSelector selector{.id = in_flight_message.id};
     const bool is_cut = cluster.network().IsCut(message.from, message.to);
     const bool receiver_is_down = !cluster.Has(message.to) || !cluster.server(message.to).up();
-    menu.Add(_("Drop"), sim::Drop{selector});
     menu.Add(
         _("Deliver now"), sim::Deliver{selector},
         is_cut ? _("The link is cut.") : Unless(!receiver_is_down, _("The receiver has crashed.")));
+    menu.Add(_("Drop"), sim::Drop{selector});
     menu.Add(
         _("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
         Unless(in_flight_message.arrival_time().has_value(), _("It has no scheduled arrival.")));
@@ -313,8 +313,8 @@ void AddClientMessageRows(const sim::Network& network, const sim::ClientMessage&
     const sim::MessageSelector selector{.id = message.id};
     const sim::ClientHop& hop = message.hop;
     const bool is_cut = network.CutEvent(hop).has_value();
-    menu.Add(_("Drop"), sim::Drop{selector});
     menu.Add(_("Deliver now"), sim::Deliver{selector}, Unless(!is_cut, _("The link is cut.")));
+    menu.Add(_("Drop"), sim::Drop{selector});
     menu.Add(_("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
              Unless(message.arrival_time().has_value(), _("It has no scheduled arrival.")));
     if (message.held) {
@@ -643,8 +643,7 @@ struct Extension {
 
 constexpr Extension kExtensions[] = {
     {"noop on", _("no-op", "an extension"), _("No-op entry"),
-     _("A new leader appends an empty entry at once, not only on demand."),
-     "lesson-11-no-op-entry"},
+     _("A new leader appends an empty entry at once, not only on demand."), "lesson-10-figure-8"},
     {"fsync 1ms", _("disk delay", "an extension"), _("Disk delay"),
      _("A disk write takes time, and a crash before it ends loses it."),
      "lesson-14-persistent-state"},

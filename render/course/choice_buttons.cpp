@@ -46,7 +46,6 @@ class ChoiceButtons {
             const Vec2 corner{left + pitch.x * static_cast<float>(i % choice_columns_),
                               top + pitch.y * static_cast<float>(row)};
             const Rect box{corner, corner + size};
-            view_.ViewState<LessonLayout>().choice_centers.push_back(box.center());
             if (!OffersChoices(narration_)) {
                 DrawJudged(choice, box);
                 continue;

@@ -26,10 +26,6 @@ void DrawPageControls(const View& view);
 // cluster's network, with a slider.
 void DrawTimeoutTradeoff(const View& view, const Rect& area);
 void WriteTimeoutTradeoff(const View& view, HtmlWriter& html);
-// Returns the cluster at the end of the first branch, valid until the next call.
-[[nodiscard]] const raft::sim::Cluster& FirstRunOf(const View& view);
-// In a lesson, draws the logs at the end of the first branch beside the current logs.
-void DrawBranchLogs(const View& view, const Rect& area);
 // Draws the label of `example` at the left end of `strip`.
 void DrawExampleLabel(const Theme& theme, Canvas& canvas, const raft::course::Example& example,
                       Language language, const Rect& strip);

@@ -267,8 +267,6 @@ void DrawLessonPicture(const View& view, Rect area, float usual_bottom) {
         DrawRequests(view, {{area.min.x, area.max.y - requests_height}, area.max});
         area.max.y -= requests_height;
     }
-    if (view.app_state.narration.visible_parts && view.Shows(Part::kBranches))
-        return DrawBranchLogs(view, area);
     Rect ring_area = area;
     Rect side_area = area;
     const float usual_height = usual_bottom - area.min.y;

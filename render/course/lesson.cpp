@@ -443,7 +443,6 @@ void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
     DrawScrubber(view, {{layout.picture.min.x, layout.picture.max.y - ScrubberHalfHeight(view)},
                         layout.picture.max});
     DrawTopBar(view, layout.title_bar);
-    if (view.app_state.narration.solution_step) DrawShownStep(view);
 }
 
 }  // namespace
@@ -487,9 +486,6 @@ void DrawLesson(const View& view, Vec2 screen) {
     if (HtmlLayoutOf(view) == HtmlLayout::kLesson) {
         view.ViewState<LessonLayout>() = {{{}, screen}};
         DrawLessonPicture(WithTheme(view, PictureTheme(view)), {{}, screen}, screen.y);
-        // The buttons of a task's settings are not on the canvas.
-        if (view.app_state.narration.solution_step && view.app_state.narration.choices.empty())
-            DrawShownStep(view);
         return;
     }
     if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
@@ -532,7 +528,6 @@ void DrawLesson(const View& view, Vec2 screen) {
     DrawScrubber(view, strip.bounds());
     // Last, so that Tab reaches the page before the top bar.
     if (bar_height > 0) DrawTopBar(view, {{0, 0}, {screen.x, bar_height}});
-    if (view.app_state.narration.solution_step) DrawShownStep(view);
 }
 
 }  // namespace render::views

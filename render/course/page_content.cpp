@@ -5,9 +5,9 @@
 #include <cctype>
 #include <utility>
 
+#include "raft/explain/events/describe.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
-#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/actions/actions.h"
@@ -66,6 +66,21 @@ bool IsLastCoreLesson(const View& view) {
     const auto last =
         std::find_if(scenarios.rbegin(), scenarios.rend(), std::mem_fn(&Scenario::is_core));
     return last != scenarios.rend() && last->id == view.app_state.script_path_or_id;
+}
+
+// Says which timers the script holds. The student would otherwise wait for them in vain.
+raft::LocalizedText HeldTimersText(const View& view) {
+    const auto& servers = view.cluster.servers();
+    const auto is_any_held = [&](bool raft::sim::HeldTimers::*timer) {
+        return std::ranges::any_of(servers, timer, &raft::sim::Server::held_timers);
+    };
+    const bool holds_heartbeats = is_any_held(&raft::sim::HeldTimers::leader);
+    if (!is_any_held(&raft::sim::HeldTimers::election))
+        return holds_heartbeats ? _("Heartbeats are paused here.") : MsgId();
+    const MsgId held = holds_heartbeats ? _("Heartbeats and election timers are paused here.")
+                                        : _("Election timers are paused here.");
+    if (!view.app_state.narration.TaskAllows("timeout")) return held;
+    return raft::sim::JoinSentences(held, _("Click a server to force its timeout."));
 }
 
 // Words a page, and chooses its buttons.
@@ -162,14 +177,18 @@ class PageWriter {
                 theme_.text_muted, kMinorFontScale, FontKind::kRegular);
             AddMilestones(texts);
         } else if (narration_.solution_step) {
-            const bool runs_time =
-                KindOf(narration_.solution_step->command) == raft::sim::CommandKind::kTime;
-            Add(texts, narration_.prompt, theme_.accent);
+            Add(texts, narration_.prompt, theme_.text_muted, kMinorFontScale);
             Add(texts,
-                runs_time                                     ? _("The simulation is running.")
-                : IsAction(narration_.solution_step->command) ? _("Watch the pointer.")
-                                                              : _("That completes the task."),
-                theme_.text, kMinorFontScale);
+                KindOf(*narration_.solution_step) == raft::sim::CommandKind::kAction
+                    ? raft::FormatText(
+                          _("Solution: {action}"),
+                          {{"action", raft::explain::SentenceOf(*narration_.solution_step)}})
+                    : _("The simulation is running."),
+                theme_.accent);
+        } else if (narration_.task_failed) {
+            Add(texts, narration_.prompt, theme_.text_muted, kMinorFontScale);
+            Add(texts, _("This attempt has failed."), theme_.alarm);
+            Add(texts, narration_.feedback, theme_.text, 1, FontKind::kRegular);
         } else if (!narration_.feedback.empty()) {
             const bool repeats_question = narration_.feedback == narration_.prompt;
             if (!repeats_question) AddVerdict(texts);
@@ -238,7 +257,11 @@ class PageWriter {
 
     void AddSolvedTaskTexts(std::vector<PageText>& texts) const {
         Add(texts, narration_.prompt, theme_.text_muted, kMinorFontScale);
-        Add(texts, _("Task complete."), theme_.success);
+        if (narration_.solution_was_shown) {
+            Add(texts, _("That was one solution."), theme_.text);
+        } else {
+            Add(texts, _("Task complete."), theme_.success);
+        }
         Add(texts, narration_.text, theme_.text, 1, FontKind::kRegular);
     }
 
@@ -264,21 +287,15 @@ class PageWriter {
         if (room_.stacks_buttons && view_.subject.asks_for_target)
             Add(texts, _("Select your answer in the picture."), theme_.text_muted, kMinorFontScale,
                 FontKind::kRegular);
-        if (view_.shows_controls && TimersHeld()) {
-            Add(texts, _("Here a server times out only when you trigger it, from its menu."),
-                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
-            texts.back().eviction_priority = 2;
-        }
         if (narration_.state == State::kTask) {
+            if (view_.shows_controls)
+                Add(texts, HeldTimersText(view_), theme_.text_muted, kMinorFontScale,
+                    FontKind::kRegular);
             for (const raft::LocalizedText& hint : narration_.hints) {
                 AddTaskNote(texts, raft::FormatText(_("Hint: {hint}"), {{"hint", hint}}),
                             theme_.text, &hint == &narration_.hints.back() ? 0 : 3);
             }
-            AddTaskNote(texts,
-                        narration_.solution_was_shown && narration_.unmet_goal_text.empty()
-                            ? _("Now it is your turn.")
-                            : narration_.unmet_goal_text,
-                        theme_.text_muted);
+            AddTaskNote(texts, narration_.setting_feedback, theme_.text);
         }
         if (narration_.lesson_link) {
             const auto& link = *narration_.lesson_link->As<raft::sim::LessonLink>();
@@ -287,19 +304,6 @@ class PageWriter {
                 [line = link.command_line](const View& view) { FollowCommandLink(view, line); },
                 false);
         }
-    }
-
-    // Returns whether to explain that election timers are held. In such tasks the student decides
-    // who is elected and when, and would otherwise wait forever.
-    [[nodiscard]] bool TimersHeld() const {
-        const auto is_held = [](const auto& server) { return server.held_timers().election; };
-        if (narration_.state != State::kTask ||
-            !std::ranges::all_of(view_.cluster.servers(), is_held)) {
-            return false;
-        }
-        return !view_.cluster.leader() ||
-               std::ranges::any_of(narration_.solution,
-                                   &raft::sim::Command::Is<raft::sim::FireTimeout>);
     }
 
     // A scenario goes on with its texts after an action that has begun no side run.
@@ -381,18 +385,12 @@ class PageWriter {
                 link("###tell-skip", _("Skip (not graded)"), PageRequest{Navigation::kNext});
         } else if (narration_.offers_answer) {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
-                link("###tell-way", _("Show answer"), PageRequest{Navigation::kShowSolution});
+                link("###tell-way", _("Show answer"), PageRequest{Navigation::kShowAnswer});
         } else if (narration_.state == State::kTask) {
-            link("###tell-skip",
-                 narration_.task_was_solved ? _("Continue", "to the next text") : _("Skip"),
-                 PageRequest{Navigation::kNext});
-            // The solution takes the place of the hints when they are used up.
-            if (narration_.has_more_hints) {
+            link("###tell-skip", _("Show solution"), PageRequest{Navigation::kNext});
+            if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), PageRequest{Navigation::kHint});
-            } else {
-                link("###tell-way", _("Show solution"), PageRequest{Navigation::kShowSolution});
-            }
-            if (!narrow || !(narration_.task_has_actions || narration_.task_is_rewound))
+            if (!narration_.task_is_untouched && !(narrow && narration_.task_has_actions))
                 link("###tell-again", _("Reset"), PageRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
                 link("###tell-undo", _("Undo"), raft::sim::Command(raft::sim::Undo{}));
@@ -400,6 +398,10 @@ class PageWriter {
                 link("###tell-redo", _("Restore my attempt"),
                      raft::sim::Command(raft::sim::Redo{}));
             AddPlaybackLinks(links);
+        } else if (narration_.state == State::kTaskDone) {
+            link("###tell-again",
+                 narration_.solution_was_shown ? _("Try it yourself") : _("Try another way"),
+                 PageRequest{Navigation::kRetry});
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), PageRequest{Navigation::kRetry});
         } else if (narration_.kind == RunKind::kCounterexample) {
@@ -420,8 +422,10 @@ class PageWriter {
         const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
             links.push_back({.id = id, .label = label, .intent = intent, .is_playback = true});
         };
-        link("###tell-small-step", _("Small step"), StepForward{raft::sim::StepSize::kInput});
-        link("###tell-step", _("Step"), StepForward{});
+        if (narration_.in_side_run) {
+            link("###tell-small-step", _("Small step"), StepForward{raft::sim::StepSize::kInput});
+            link("###tell-step", _("Step"), StepForward{});
+        }
         if (view_.app_state.playing) {
             link("###tell-clock", room_.names_keys ? _("Pause (Space)") : _("Pause"), Pause{});
         } else {

@@ -231,9 +231,7 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
     }
     layout.picture_origin = free_box.min;
     const bool is_upright = box.width() < kSlideTitleBox.width();
-    const bool repeats_answer = slide.choices.empty() && slide.picture.has_room_for_choices;
-    const std::vector<SlideChoice>& choices =
-        repeats_answer ? slide.answered_choices : slide.choices;
+    const std::vector<SlideChoice>& choices = slide.listed_choices();
     if (!choices.empty()) {
         Rect choices_box = free_box;
         if (is_upright) {

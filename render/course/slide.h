@@ -45,7 +45,6 @@ struct SlidePicture {
     std::vector<HitArea> hit_areas{};  // Where they overlap, the first one counts.
     // The width on the right that its layout leaves for the choices of a question; 0 if none.
     float choices_width = 0;
-    bool has_room_for_choices = false;  // This slide's annotations do not use that width.
     // The same content in several rows, for an upright slide; null if `drawing` serves there too.
     std::shared_ptr<const DisplayList> upright_drawing{};
 };
@@ -63,11 +62,15 @@ struct SlideContent {
     raft::course::Example example{};
     SlidePicture picture{};
     std::vector<SlideChoice> choices{};  // Of a question: lettered, and right of the picture.
-    // Those of the question that this slide explains. They stay if the picture has room for them.
+    // Those of the question that this slide explains.
     std::vector<SlideChoice> answered_choices{};
     std::vector<std::string> caption{};  // Paragraphs.
     bool has_long_caption = true;
     bool awaits_caption = false;  // The picture is moving, and the caption follows.
+
+    [[nodiscard]] const std::vector<SlideChoice>& listed_choices() const {
+        return choices.empty() ? answered_choices : choices;
+    }
 };
 
 // The sizes with which the items of a text slide have been drawn.

@@ -46,6 +46,14 @@ void WriteMenuRows(const View& view, HtmlWriter& html, const Menu& menu, const s
     }
 }
 
+std::vector<Target> TargetsWithMenus(const View& view, TargetKind kind) {
+    std::vector<Target> targets = VisibleTargets(view, kind);
+    std::erase_if(targets, [&](const Target& target) {
+        return view.InLessonOrSlide() && LessonMenuOf(view, target).rows.empty();
+    });
+    return targets;
+}
+
 void WriteMenusOf(const View& view, HtmlWriter& html, const std::vector<Target>& targets) {
     MenuPlace place{.submenu = Submenu::kAll};
     for (const Target& target : targets) {
@@ -118,12 +126,14 @@ void WriteActions(const View& view, HtmlWriter& html) {
         WriteActionBar(view, html);
         WriteClusterMenus(view, html);
     }
-    WriteMenusOf(view, html, VisibleTargets(view, TargetKind::kServer));
+    WriteMenusOf(view, html, TargetsWithMenus(view, TargetKind::kServer));
     for (const auto& [kind, label] : {std::pair{TargetKind::kLink, _("Act on a link")},
                                       std::pair{TargetKind::kMessage, _("Act on a message")}}) {
         html.Open("div", {{"data-key", label.english()}});
-        if (html.Disclosure(std::string("show ") + label.english(), view.Say(label)))
-            WriteMenusOf(view, html, VisibleTargets(view, kind));
+        // A task that is about messages offers little else.
+        if (view.app_state.narration.TaskAllows("deliver") ||
+            html.Disclosure(std::string("show ") + label.english(), view.Say(label)))
+            WriteMenusOf(view, html, TargetsWithMenus(view, kind));
         html.Close();
     }
     if (const auto line = html.Form("command", view.Say(_("Command, such as crash S1")),

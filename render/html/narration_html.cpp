@@ -214,12 +214,7 @@ void WriteNarration(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "texts"}});
     std::vector<const raft::course::GlossaryEntry*> linked_terms;
     for (const PageText& text : content.texts) WritePageText(view, html, text, linked_terms);
-    if (narration.solution_step &&
-        KindOf(narration.solution_step->command) == raft::sim::CommandKind::kAction) {
-        const auto action = raft::explain::SentenceOf(narration.solution_step->command);
-        AnnounceIfNew(view, view.translator.Say(
-                                raft::FormatText(_("Solution: {action}"), {{"action", action}})));
-    }
+    if (narration.solution_step) AnnounceIfNew(view, content.texts.back().content);
     html.Close();
     if (content.offers_choices) {
         WriteOfferedChoices(view, html);

@@ -230,13 +230,13 @@ std::string LogEntryText(const View& view, const raft::Node& node, raft::Index i
     return text;
 }
 
-void WriteLogTable(const View& view, HtmlWriter& html, const MsgId& caption) {
+void WriteLogTable(const View& view, HtmlWriter& html) {
     const std::set<raft::Index> indexes = ListedIndexes(view);
     if (indexes.empty()) return html.Add("p", view.Say(_("All logs are empty.")));
     std::vector<std::string> headings{view.Say(_("Server"))};
     for (const raft::Index index : indexes)
         headings.push_back(view.translator.Say(_("Index {n}"), {{"n", std::to_string(index)}}));
-    OpenTable(html, view.Say(caption), headings);
+    OpenTable(html, view.Say(_("Logs")), headings);
     const auto played_server = view.app_state.narration.played_server;
     for (const Target& target : VisibleTargets(view, TargetKind::kServer)) {
         const raft::Node& node = ServerAt(view.cluster, target)->node();
@@ -520,15 +520,9 @@ void WritePicture(const View& view, HtmlWriter& html) {
     if (has_ring || view.Shows(ScreenPart::kClients))
         labels = RingLabelsOf(view, OutsidersOf(view));
     WriteServerTable(view, html, labels);
-    if (IsRequestedPart(view, ScreenPart::kBranches)) {
-        WriteLogTable(
-            {view, FirstRunOf(view), view.app_state, view.translator, view.ui, view.intents}, html,
-            _("First run"));
-        WriteLogTable(view, html, _("This run"));
-    } else if (view.cluster.Knows(Knowledge::kLogs) &&
-               (view.Shows(ScreenPart::kLogs) || narration.played_server)) {
-        WriteLogTable(view, html, _("Logs"));
-    }
+    if (view.cluster.Knows(Knowledge::kLogs) &&
+        (view.Shows(ScreenPart::kLogs) || narration.played_server))
+        WriteLogTable(view, html);
     std::vector<std::string> tallies;
     for (const QuorumTally& tally : TalliesOf(view)) tallies.push_back(TallyText(view, tally));
     WriteTitledList(view, html, _("Tallies"), tallies);

@@ -172,7 +172,7 @@ struct PageRequest {
         kNext,
         kBack,
         kHint,
-        kShowSolution,
+        kShowAnswer,
         kRetry,
         kShowWrongAnswer,
         kBeginSideRun

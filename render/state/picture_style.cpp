@@ -28,7 +28,10 @@ bool HasPart(const View& view, ScreenPart part) {
         !view.cluster.Knows(Knowledge::kTimersAndProgress))
         return false;
     const auto& parts = view.app_state.narration.visible_parts;
-    const bool is_requested = parts && std::ranges::count(*parts, part) > 0;
+    const bool is_mark = part >= kTally;
+    const bool is_requested = (parts && std::ranges::count(*parts, part) > 0) ||
+                              (is_mark && view.app_state.narration.IsAbout(part));
+    if (is_mark && view.IsQuestionOpen()) return is_requested;
     if (part == kValues) return is_requested || view.ui.show_state_machines;
     if (part == kDisks) return is_requested || view.ui.show_disks;
     if (part == kCommit && view.app_state.narration.asks_about_commit) return is_requested;
@@ -56,11 +59,13 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     const FontSizes& fonts = view.theme.font_size;
     const Narration& page = view.app_state.narration;
     PictureStyle style{.settings = view.app_state.figure_settings};
-    for (unsigned part = 0; part <= static_cast<unsigned>(ScreenPart::kWaiting); ++part)
+    for (unsigned part = 0; part <= static_cast<unsigned>(ScreenPart::kCheck); ++part)
         style.parts |= HasPart(view, static_cast<ScreenPart>(part)) ? 1U << part : 0U;
-    // A question may ask which servers form a majority.
-    style.shows_majorities = !view.IsQuestionOpen() && page.kind != RunKind::kExercise &&
-                             view.cluster.Knows(Knowledge::kInternals);
+    style.shows_majorities =
+        style.Shows(ScreenPart::kMajorities) && view.cluster.Knows(Knowledge::kInternals);
+    style.counts_copies = style.Shows(ScreenPart::kTally);
+    // While time runs, a message must not vanish without a reason.
+    style.shows_lost_messages = style.Shows(ScreenPart::kLost) || view.app_state.playing;
     style.shows_areas = !HasGroup(view.app_state.annotations);
     style.shows_brief_marks = !view.InPlay();
     style.shows_all_checks = !view.HidesDetails();
@@ -88,7 +93,7 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
                      (has_logs_tab && ui.layout.tabbed_panel.height() < height_with_tally));
     if (has_logs && !are_logs_full) style.tally_place = TallyPlace::kLogs;
     style.keeps_clients_of_earlier_pages =
-        !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
+        !HasLessonLayout(page.kind) || page.IsAbout(ScreenPart::kClients);
     style.log_background = view.theme.panel_fill;
     style.titled_log_area = ui.layout.logs;
     style.shows_progress = ui.picture.logs_show_progress;
@@ -131,7 +136,6 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     const Theme& theme = view.theme;
     // The lesson has its own banner, and no caption that would explain other marks.
     style.shows_bug_banner = style.shows_modes = false;
-    style.focuses_past_messages = false;
     // On a page, a slow link is mere staging. In a side run, it explains what happens.
     style.shows_link_notes = view.app_state.narration.has_left_page();
     // The cards of a server that the student plays take the place of the logs.
@@ -160,7 +164,9 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.shows_detail_links = false;
     style.can_be_explored = false;
     style.server_positions.clear();
-    style.can_drag = true;
+    const Narration& page = view.app_state.narration;
+    style.can_drag =
+        page.state != Narration::State::kTask || page.TaskAllows("cut") || page.TaskAllows("drop");
     style.explains_why_not = false;  // That would give the answers away.
     style.accepts_actions = view.AcceptsActions();
 }
@@ -194,10 +200,10 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_selection = false;
     style.shows_all_checks = style.is_still = true;
     // These change with each event, but an annotation may point at a lost message.
-    style.counts_copies =
+    style.counts_copies &=
         !panel.has_logs || (panel.annotations.empty() && (panel.is_slide || !panel.hides_focus));
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
-    style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
+    style.shows_lost_messages &= !panel.hides_focus || !panel.annotations.empty();
     style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.
     style.spreads_messages = !view.InPlay();
     style.counts_omitted_labels = false;
@@ -231,7 +237,7 @@ PictureSubject PictureSubjectOf(const View& view) {
             .is_animating_step = state.is_animating_step,
             .step = state.step,
             .step_size = state.step_size,
-            .focused_event = state.focused_event,
+            .focused_event = HasPart(view, ScreenPart::kCheck) ? state.focused_event : nullptr,
             .named_entries = state.step != nullptr ? state.step->entries
                              : view.InPlay()       ? state.latest_milestone->entries()
                                                    : raft::explain::IndexRange{},
@@ -251,9 +257,6 @@ PictureSubject PictureSubjectOf(const View& view) {
             .first_shown_request_time = page.first_shown_request_time,
             .requested_action = requests_action ? &*page.requested_action : nullptr,
             .is_question_open = view.IsQuestionOpen(),
-            .has_question = view.IsQuestionOpen() ||
-                            (!page.feedback.empty() && !page.task_failed) ||
-                            page.played_server.has_value(),
             .asks_about_commit = page.asks_about_commit,
             .takes_clicks = takes_clicks,
             .asks_for_target = takes_clicks && page.choices.empty(),

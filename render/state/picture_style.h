@@ -60,7 +60,6 @@ struct PictureStyle {
     bool spreads_messages = false;      // Moves them off each other and off the servers.
     bool names_messages = false;        // One of each kind.
     bool shows_focused_message = true;  // The fields of the message of the event in focus.
-    bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.
 
     // ---- Clients ----
     bool shows_client_messages = true;     // Those in flight. Held and lost ones are always shown.
@@ -146,7 +145,6 @@ struct PictureSubject {
 
     // ---- The page's question ----
     bool is_question_open = false;  // No mark may give its answer away.
-    bool has_question = false;      // It is open, or its answer is being explained.
     bool asks_about_commit = false;
     bool takes_clicks = false;                             // A click on an object may answer it,
     bool asks_for_target = false;                          // and nothing else can.

@@ -97,13 +97,13 @@ TEST_CASE("acting: a click, a tap or Enter on a target opens its menu, which lea
         const char* parts;
         const char* action;
         const char* control;
-        const char* row;  // Without spaces. Empty if the control is a button for the step.
+        const char* row;  // Without spaces. Empty if the control performs the step at once.
     };
     for (const Case& one : {Case{"ring logs", "crash S2", "###action-mark-1", "Crash"},
                             Case{"logs", "crash S2", "###action-mark-1", "Crash"},
                             Case{"ring timers", "timeout S3", "###action-mark-1", "Forcean"},
                             Case{"ring", "drop -> S3", "###action-mark-1", "Drop"},
-                            Case{"ring", "deliver all", "###action-mark-2", "Delivernow"},
+                            Case{"ring", "deliver all", "###action-mark-2", ""},
                             Case{"ring", "cut S1 S2", "###action-mark-1", "Cutthelink"},
                             Case{"ring", "put y 7 to S1", "###action-mark-1", "Writey=7"},
                             Case{"logs", "drop -> S3", "###action-button", ""},

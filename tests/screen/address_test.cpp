@@ -145,19 +145,19 @@ TEST_CASE("address: it stops at an assignment's first open question, until any t
 
 TEST_CASE("address: the answer to a question that it has skipped is not called the student's") {
     Tab tab;
-    tab.Open("#" + kLessonId + "&page=11");
+    tab.Open("#" + kLessonId + "&page=8");
     const auto choices = tab.workspace.saved_run().narration().judged_answer.choices;
     REQUIRE_FALSE(choices.empty());
     CHECK(std::ranges::none_of(choices, &raft::course::Narration::Choice::was_chosen));
     CHECK(tab.ui.progress.PlaceInCourse().lesson_id.empty());
-    tab.Open("#lesson-07-log-repair&page=4");
+    tab.Open("#lesson-07-log-repair&page=3");
     tab.Do(views::GiveAnswer{2});
     CHECK(tab.workspace.saved_run().narration().judged_answer.choices.at(2).was_chosen);
 }
 
 TEST_CASE("address: an answer on the page that it names moves the student's place") {
     Tab tab;
-    tab.Open("#" + kLessonId + "&page=10");
+    tab.Open("#" + kLessonId + "&page=7");
     tab.Do(views::GiveAnswer{0});
     CHECK(tab.ui.progress.PlaceInCourse().lesson_id == kLessonId);
 }
@@ -178,12 +178,12 @@ TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too man
     tab.Open("#figure-8");
     const std::string_view text = *core::FindScenario(kLessonId);
     tab.workspace.Open(core::OpenScriptText("homework.raft", text));
-    tab.workspace.run().GoToPage(12);
+    tab.workspace.run().GoToPage(9);
     REQUIRE(tab.workspace.saved_run().lesson().lesson_runner().waits_for_action());
     tab.Open(tab.Address(), /*is_revisit=*/true);
     for (const char* const command : {"crash S1", "undo", "undo"})
         tab.Do(views::RunCommandText{command});
-    CHECK(tab.workspace.saved_run().narration().page == 12);
+    CHECK(tab.workspace.saved_run().narration().page == 9);
 }
 
 }  // namespace app::address_test

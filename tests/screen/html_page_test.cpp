@@ -257,7 +257,7 @@ TEST_CASE("HTML: Undo takes back a task's last action, and what the goal had see
 cluster 3
 timeout S1
 run until leader S1
-task "Get a write acknowledged, and crash S2." until answered and S2 crashed
+task "Get a write acknowledged, and crash S2." until answered and S2 crashed allows isolate
 put x 1
 run until answered
 crash S2
@@ -308,40 +308,45 @@ TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more")
     CHECK(Has(reader.TextView(), "Server|Role|Election timer|\n"));
     CHECK(Has(reader.TextView(), " ms left|\nS4|"));
     reader.Press("S3</button>");
-    CHECK(Has(reader.Heard(), "Correct.\nS3 has the least time left"));
-    reader.Press("Trigger S3");
-    CHECK(Has(reader.TextView(), "In focus: RequestVote: S3 to S2"));
-    reader.SkipTo("How many of the five");
-    CHECK_FALSE(Has(reader.TextView(), "Votes"));
-    CHECK(Has(reader.TextView(), "S2 and S3: votes counted"));
-    reader.Press("3</button>");
+    CHECK(Has(reader.Heard(), "Correct.\nS3 times out"));
+    reader.Press("RequestVote: S3 to S2: Deliver");
+    reader.driver.DrawFrame(raft::sim::kSecond);  // While time runs, the text view is slow.
+    reader.Press("RequestVote reply: S2 to S3: Deliver");
+    reader.driver.DrawFrame(raft::sim::kSecond);
     CHECK(Has(reader.TextView(), "Votes for S3: 2 of 5"));
+    reader.SkipTo("We crash S3, and then");
+    CHECK(Has(reader.TextView(), "S1 and S5: only two left"));
     CHECK_FALSE(Has(reader.TextView(), "term"));
 }
 
 TEST_CASE("HTML: the text form has the logs and the leader's progress, unless a page hides them") {
     Reader repair("lesson-07-log-repair");
     CHECK_FALSE(Has(repair.TextView(), "nextIndex"));
-    repair.SkipTo("Can the wrong nextIndex");
+    repair.SkipTo("How many rejections");
     CHECK(Has(repair.TextView(), "S1: nextIndex|S1: matchIndex|"));
-    CHECK(Has(repair.TextView(), "S2|Follower|1|1|4|0|"));
-    CHECK(Has(repair.TextView(), "S2|a=7, term 1, committed|no entry|"));
+    CHECK(Has(repair.TextView(), "S2|Follower|1|4|0|"));
+    CHECK(Has(repair.TextView(), "S2|a=7, term 1|no entry|"));
 }
 
 TEST_CASE("HTML: the text form does not say what is committed while that is the question") {
-    Reader reader("lesson-10-figure-8");
-    CHECK(Has(reader.TextView(), "x=7, term 2, not known to be committed"));
-    CHECK(Has(reader.TextView(), "One side of the partition: S2 S3"));
-    reader.SkipTo("Has a committed entry been lost?");
-    CHECK(Has(reader.TextView(), "S2|x=6, term 1|y=8, term 3|"));
+    Reader reader("lesson-04-log-replication");
+    reader.SkipTo("Get S2 to apply");
+    CHECK(Has(reader.TextView(), "x=5, term 4, not known to be committed"));
+    reader.SkipTo("Click the last committed entry");
+    CHECK(Has(reader.TextView(), "S2|x=5, term 6|x=8, term 6|"));
     CHECK_FALSE(Has(reader.TextView(), "commit"));
+}
+
+TEST_CASE("HTML: the text form names the sides of a partition") {
+    CHECK(Has(Reader("lesson-12-follower-commit").TextView(), "One side of the partition: S1 S2"));
 }
 
 TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as well") {
     Reader reader("lesson-01-leader-election");
-    reader.SkipTo("Get another server elected");
-    for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Replace");
-    reader.Press("S5: Force an election timeout");
+    reader.SkipTo("Fool S1 into");
+    for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Fool");
+    reader.driver.DrawFrame(raft::sim::kSecond);
+    reader.Press("S1: Isolate");
     for (int i = 0; i < 100 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 2);
     reader.Settle();
@@ -413,14 +418,16 @@ TEST_CASE("HTML: the text form has the faults of disks, clients' links and bandw
 }
 
 TEST_CASE("HTML: a task announces the events that complete it, but not those before it") {
-    Reader reader("lesson-01-leader-election");
-    reader.SkipTo("Who tells the other servers?");
-    reader.Press("Nobody</button>");
-    reader.Press("Continue");
+    Reader reader("lesson-09-leader-completeness");
+    reader.SkipTo("Which servers can win");
+    for (const char* const button : {"S1</button>", "S2</button>", "Check answer", "Continue"})
+        reader.Press(button);
     const std::string heard = reader.Heard();
-    CHECK(Has(heard, "Get another server elected"));
+    CHECK(Has(heard, "Make S5 the leader anyway"));
     CHECK_FALSE(Has(heard, "required votes"));
     CHECK_FALSE(Has(reader.TextView(), "torn write"));  // A lesson offers only the plain crash.
+    reader.Press("S1: Force");
+    for (int i = 0; i < 100; ++i) reader.driver.DrawFrame(raft::sim::kSecond / 10);
     reader.Press("S5: Force");
     for (int i = 0; i < 200 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 10);

@@ -15,9 +15,11 @@
 #include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/course/help/glossary.h"
+#include "raft/course/lessons/requested_action.h"
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/parts/cluster_display.h"
@@ -175,13 +177,15 @@ struct Student {
             if (choices[i].option_command == command)
                 return Use("###choice-" + std::to_string(i + 1));
         }
+        if (command.Is<sim::Deliver>())
+            return Use("###message-" +
+                       std::to_string(raft::course::TargetsOfAction(command, cluster()).at(0).id));
         const auto words = raft::SplitWords(line);
         std::vector<std::string> servers;
         for (const std::string_view word : words) {
             if (word.size() == 2 && word[0] == 'S') servers.emplace_back(word.substr(1));
         }
         const std::string verb(words[0]);
-        if (verb == "hint" || verb == "offer" || verb == "expect") return;
         REQUIRE(kRows.contains(verb));
         std::string row = kRows.at(verb);
         if (servers.size() == 2)
@@ -197,7 +201,7 @@ struct Student {
         for (const sim::Command& command : now().solution) {
             if (now().state != State::kTask) break;
             if (KindOf(command) == sim::CommandKind::kTime) Wait(command);
-            if (IsAction(command) && KindOf(command) != sim::CommandKind::kTime) Act(command);
+            if (KindOf(command) == sim::CommandKind::kAction) Act(command);
         }
         for (int i = 0; i < 2'000 && now().state == State::kTask; ++i)
             workspace.Advance(raft::kSecond / 20);
@@ -249,7 +253,8 @@ struct Student {
             } else if (page.requested_action) {
                 const bool has_mark = Find("###action-mark-1").has_value();
                 Use(has_mark ? "###action-mark-1" : "###action-button");
-                if (has_mark) ChooseFromMenu("");
+                if (has_mark && !page.requested_action->command.Is<sim::Deliver>())
+                    ChooseFromMenu("");
                 REQUIRE_FALSE(now().in_side_run);
             } else {
                 GoOn();
@@ -331,7 +336,8 @@ TEST_CASE("keyboard: Tab passes through the start page's search field, and then 
 
 TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the page") {
     Student student(Device::kKeys, "lesson-02-split-votes");
-    student.SkipTo(State::kTask);
+    student.workspace.run().GoToPage(5);
+    student.Look();
     CHECK_FALSE(student.Find("###network"));
     const std::size_t page = student.now().page;
     student.TabTo(student.Find("###wait")->id);
@@ -343,7 +349,8 @@ TEST_CASE("keyboard: the arrow keys move a focused slider and do not turn the pa
 
 TEST_CASE("keyboard: the timeout slider changes the elections of the cluster beside it") {
     Student student(Device::kKeys, "lesson-02-split-votes");
-    student.SkipTo(State::kTask);
+    student.workspace.run().GoToPage(5);
+    student.Look();
     CHECK(Student::Sees("Candidate"));
     student.TabTo(student.Find("###wait")->id);
     // Every timeout from 1 s up suits this network, and each is tried from the same state.
@@ -373,7 +380,7 @@ TEST_CASE("touch: no text names a key or a click") {
     Student student(Device::kTouch, "lesson-01-leader-election");
     student.SkipTo(State::kTask);
     while (student.now().has_more_hints) student.Use("###tell-hint");
-    CHECK(Student::Sees("Tap S"));
+    CHECK(Student::Sees("tap messages"));
     CHECK_FALSE(Student::Sees("Click"));
     CHECK_FALSE(Student::Sees("Space"));
 }
@@ -422,7 +429,7 @@ TEST_CASE("lesson page: hints do not move the picture or its servers") {
 
 TEST_CASE("glossary: a term opens its definition and its lesson, and the way back loses nothing") {
     for (const Device device : {Device::kKeys, Device::kTouch}) {
-        Student student(device, "lesson-11-no-op-entry");
+        Student student(device, "lesson-10-figure-8");
         student.SkipTo(State::kTask);
         student.Use("###tell-hint");
         const Narration before = student.now();
@@ -436,9 +443,9 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.workspace.FinishWork();
         student.Look();
         CHECK(student.now().lesson_number == "4");
-        CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-11-no-op-entry");
+        CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-10-figure-8");
         student.Use("###return");
-        CHECK(student.now().lesson_number == "11");
+        CHECK(student.now().lesson_number == "10");
         CHECK(student.now().page == before.page);
         CHECK(student.now().hints == before.hints);
         CHECK(student.workspace.saved_run().lesson().lesson_runner().answers().size() == answers);

@@ -205,7 +205,7 @@ TEST_CASE("narration: beside the stage of a low window, a task's controls are ap
 TEST_CASE("large text: the chart of timeouts is legible in a narrow column") {
     exports::OffscreenRenderer screen({480, 520});
     Reader reader(screen, "lesson-02-split-votes", 1);
-    reader.workspace.run().GoToPage(8);
+    reader.workspace.run().GoToPage(5);
     reader.workspace.Apply(views::RunCommandText{"set election-timeout 5s..10s"});
     reader.Look();
     reader.SavePicture("chart");

@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -99,19 +100,19 @@ struct Student {
 }  // namespace
 
 TEST_CASE("learning: a wrong answer is marked beside its choices") {
-    Student student("lesson-01-leader-election");
-    student.ReadUpTo("How many of the five");
-    student.driver.Type("2");
+    Student student("lesson-02-split-votes");
+    student.ReadUpTo("Choose the rule");
+    student.driver.Type("1");
     student.Wait(0);
     REQUIRE(student.now().is_scene);
     CHECK(Student::Sees("Incorrect."));
     CHECK(student.now().judged_answer.choices.at(0).was_chosen);
-    CHECK_FALSE(student.now().judged_answer.choices.at(1).is_correct);  // Not during the scene.
-    student.ReadUpTo("Both send heartbeats");
+    CHECK_FALSE(student.now().judged_answer.choices.at(2).is_correct);  // Not during the scene.
+    student.ReadUpTo("S1 and S2 both win");
     student.Wait(30);
     student.Click("Seetherightanswer");
     student.Wait(30);
-    CHECK(Student::Sees("to become the leader? Answer: 3"));
+    CHECK(student.now().judged_answer.choices.at(2).is_correct);
 }
 
 TEST_CASE("learning: the last core lesson ends with its rule and one way on") {
@@ -131,40 +132,37 @@ TEST_CASE("learning: the last core lesson ends with its rule and one way on") {
 
 TEST_CASE("learning: the costs of a timeout appear with the first try") {
     Student student("lesson-02-split-votes");
-    student.ReadUpTo("Get a leader elected");
+    student.ReadUpTo("Choose an election timeout");
     CHECK(Student::Sees("Election timeout: 150"));
     CHECK_FALSE(Student::Sees("Unnecessary elections"));
-    student.Click("Longertimeout");
+    student.driver.Type("3");
+    student.Wait(0);
     CHECK(Student::Sees("Unnecessary elections"));
 }
 
-TEST_CASE("learning: another try at a solved task still offers Continue") {
+TEST_CASE("learning: a setting that does not solve the task is explained") {
     Student student("lesson-02-split-votes");
-    student.ReadUpTo("Get a leader elected");
-    CHECK_FALSE(Student::Sees("Continue"));
-    student.Click("Longertimeout");
+    student.ReadUpTo("Choose an election timeout");
+    student.driver.Type("2");
+    student.Wait(0);
+    CHECK(Student::Sees("The request arrives in time"));
+    student.driver.Type("3");
+    student.Wait(0);
+    CHECK_FALSE(Student::Sees("The request arrives in time"));
     student.Wait(80);
-    REQUIRE(student.now().state == State::kTaskDone);
-    student.workspace.Apply(views::PageRequest{Navigation::kRetry});
-    student.Wait(70);
-    // It names no round trip to the crashed S2, and no disk, because this lesson has none.
-    CHECK(student.now().unmet_goal_text.english().ends_with(
-        "takes up to 400ms; the election timeout is 150ms..300ms. S2 is down."));
-    student.Click("Continue");
-    student.Wait(100);
-    CHECK(Student::Sees("A short timeout causes"));
+    CHECK(student.now().state == State::kTaskDone);
 }
 
 TEST_CASE("learning: the student's own run does not show the answer given before it") {
     Student student("lesson-01-leader-election");
-    student.ReadUpTo("Which of them makes S3");
-    student.workspace.Apply(views::GiveAnswer{0});
+    student.ReadUpTo("Whose votes should");
+    student.workspace.Apply(views::GiveAnswer{2});
     student.Wait(60);
-    REQUIRE(Student::Sees("S3's request to S1"));
+    REQUIRE(Student::Sees("All servers"));
     student.workspace.Apply(views::RunCommandText{"crash S4"});
     student.Wait(2);
     REQUIRE(Student::Sees("This is your own run"));
-    CHECK_FALSE(Student::Sees("S3's request to S1"));
+    CHECK_FALSE(Student::Sees("All servers"));
 }
 
 TEST_CASE("learning: a task says that a follower accepts no write") {
@@ -172,8 +170,8 @@ TEST_CASE("learning: a task says that a follower accepts no write") {
     student.ReadUpTo("Crash any one server");
     for (const char* line : {"crash S1", "put x 6 to S2"})
         student.workspace.Apply(views::RunCommandText{line});
-    student.Wait(70);
-    CHECK(Student::Sees("S2 rejected the last write. Only a leader"));
+    student.Wait(20);
+    CHECK(Student::Sees("rejected"));
 }
 
 TEST_CASE("learning: an action in a built-in scenario leaves its text and its run as written") {
@@ -333,36 +331,33 @@ TEST_CASE("learning: a task describes its own events, and not those that set it 
     }
 }
 
-TEST_CASE("learning: a task has its step buttons in a window of any width") {
+TEST_CASE("learning: a task has its Play button in a window of any width") {
     for (const render::Vec2 size : {render::Vec2{844, 720}, render::Vec2{800, 600}, kSmallPhone}) {
         Student student("lesson-18-leases", size);
         student.ReadUpTo("Change one more clock");
         student.Wait(kGlideTenths);
         for (const std::string& word : ClippedWords(ReadFrameText())) FAIL_CHECK(word);
         for (const std::string& pair : OverlappingWords(ReadFrameText())) FAIL_CHECK(pair);
-        for (const char* const label : {"Step", "Smallstep"}) {
-            const auto before = student.workspace.run().cluster().last_event();
-            student.Click(label);
-            student.Wait(10);
-            CHECK(student.workspace.run().cluster().last_event() > before);
-        }
+        student.Click("Play");
+        CHECK(student.workspace.run().playing());
     }
 }
 
 TEST_CASE("learning: a task can be skipped at once") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
         Student student("lesson-10-figure-8", size);
-        student.ReadUpTo("Crash S1 and get");
+        student.ReadUpTo("Destroy the committed");
         CHECK(ClippedWords(ReadFrameText()).empty());
-        student.Click("Skip");
-        student.Wait(40);
-        CHECK(Student::Sees("In the first run"));
+        student.Click("Showsolution");
+        CHECK(Student::Sees("Solution: S1 was made to crash"));
+        student.Wait(70);
+        CHECK(Student::Sees("That was one solution. (d) S2 voted"));
     }
 }
 
 TEST_CASE("learning: only a lesson with several clusters numbers its examples") {
     CHECK(Student("lesson-10-figure-8").now().example.Label().empty());
-    CHECK(Student("lesson-09-leader-completeness").now().example.Label().english() == "Example 1");
+    CHECK(Student("lesson-02-split-votes").now().example.Label().english() == "Example 1");
 }
 
 TEST_CASE("learning: after a stray click the answer is offered, and the question stays beside it") {
@@ -400,14 +395,6 @@ TEST_CASE("learning: a snapshot keeps its columns and contents once every server
     }() + "say \"Compacted.\"\n"));
     CHECK(Student::Sees("1 2 3 4"));
     CHECK(Student::Sees("snapshot: x=3 y=7"));
-}
-
-TEST_CASE("learning: two runs are compared with the rows of the ordinary logs") {
-    Student student(
-        LessonOf("cluster 3\nhold timers\ngiven S1 term 7 log [1:x=1]\nshow futures terms\nsay "
-                 "\"Compare.\"\n"));
-    CHECK(Student::Sees("First run"));
-    CHECK(Student::Sees("S1 term 7"));
 }
 
 TEST_CASE("learning: on the start page, Enter opens the next lesson") {
@@ -455,44 +442,40 @@ TEST_CASE("learning: the start page's cluster has menus, which act on it and not
 
 TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has introduced them") {
     {
-        Student student("lesson-01-leader-election");
-        student.ReadUpTo("Deliver the heartbeat");
-        CHECK(Student::Sees("Heartbeat: S3 to S4"));
+        Student student("lesson-01b-class-election");
+        student.ReadUpTo("Send David home");
+        CHECK(Student::Sees("Heartbeat: David to Alice"));
         CHECK_FALSE(Student::Sees("term 1"));
         CHECK_FALSE(Student::Sees("prevLogIndex"));
     }
-    Student student("lesson-04-log-replication");
-    student.ReadUpTo("S1 sends the entry");
-    CHECK(Student::Sees("entries=[x=5]"));
+    Student student("lesson-07-log-repair");
+    student.ReadUpTo("How many rejections");
+    CHECK(Student::Sees("prevLogIndex=3"));
     CHECK_FALSE(Student::Sees("leaderCommit"));
-    student.ReadUpTo("With S3's reply");
-    CHECK(Student::Sees("a majority has it"));
-    CHECK_FALSE(Student::Sees("matchIndex"));
-    student.ReadUpTo("Every AppendEntries, even");
-    CHECK(Student::Sees("leaderCommit=1"));
 }
 
 TEST_CASE("learning: a scene keeps its lesson's choice of fields") {
-    Student student("lesson-02-split-votes");
-    student.ReadUpTo("S4 will hear from S2 first");
-    student.workspace.Apply(views::GiveAnswer{0});
-    student.ReadUpTo("S1 needs S4's vote");
-    CHECK(Student::Sees("voteGranted=false"));
+    Student student("lesson-10-figure-8");
+    student.ReadUpTo("Which server can win");
+    student.workspace.AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
+    student.ReadUpTo("S3 needs S2's vote");
+    student.Wait(kGlideTenths);
+    CHECK(Student::Sees("term=5"));
     CHECK(views::FigureSettingsOf(student.workspace.run().script().script, {}).has_explicit_fields);
 }
 
 TEST_CASE("learning: a question hides what would give away its answer") {
-    Student student("lesson-25-non-voters");
-    student.ReadUpTo("If S1 crashes now");
-    CHECK_FALSE(Student::Sees("Learner"));
-    student.ReadUpTo("A second passes");
-    CHECK(Student::Sees("Learner"));
+    Student student("lesson-04-log-replication");
+    student.ReadUpTo("Click the last committed");
+    CHECK_FALSE(Student::Sees("knows entry"));
+    student.ReadUpTo("Entry 4 is on three");
+    CHECK(Student::Sees("knows entry"));
 }
 
 TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, kSmallPhone}) {
         Student student("lesson-07-log-repair", size);
-        student.ReadUpTo("Can the wrong nextIndex");
+        student.ReadUpTo("How many rejections");
         CHECK(Student::Sees("matchIndex = 0"));
         CHECK(Student::Sees("nextIndex"));
     }
@@ -500,10 +483,10 @@ TEST_CASE("learning: a matchIndex of 0 is drawn, although it has no column") {
 
 TEST_CASE("learning: a crowded page on a small phone keeps its client and all its logs") {
     {
-        Student student("lesson-27-driver-retries", kSmallPhone);
-        student.ReadUpTo("S1 could not confirm");
+        Student student("lesson-15-client-sessions", kSmallPhone);
+        student.ReadUpTo("The retry looked like");
         student.Wait(kGlideTenths);
-        CHECK(Student::Sees("C1: write m+=3"));
+        CHECK(Student::Sees("C2: write p+=3"));
     }
     Student student("lesson-21-single-server-changes", kSmallPhone);
     student.ReadUpTo("Only S1 and S4 have");
@@ -520,10 +503,10 @@ TEST_CASE("learning: wrong results, warning signs and runs that are not Raft are
         CHECK(Student::Sees("safety violation"));
     }
     Student student("lesson-07-log-repair");
-    student.ReadUpTo("S1 has sent d = 6");
+    student.ReadUpTo("Which successful replies");
     CHECK_FALSE(Student::Sees("not correct Raft"));
     student.workspace.Apply(views::GiveAnswer{0});
-    student.ReadUpTo("S2 is elected without d");
+    student.ReadUpTo("This is not Raft: an injected");
     CHECK(Student::Sees("not correct Raft"));
 }
 
@@ -545,9 +528,9 @@ TEST_CASE("learning: a lesson's text keeps its proportion in a large window") {
     const auto relative_width = [](render::Vec2 size) {
         Student student("lesson-07-log-repair", size);
         student.ui.scale = views::SuggestedScale(size);
-        student.ReadUpTo("S3 votes for S1");
+        student.ReadUpTo("We let S1 time out");
         student.Wait(3);
-        return (Student::PlaceOf("Foreach").x - Student::PlaceOf("S3votesforS1").x) / size.x;
+        return (Student::PlaceOf("Foreach").x - Student::PlaceOf("WeletS1").x) / size.x;
     };
     CHECK(relative_width({1920, 1080}) ==
           doctest::Approx(relative_width({1280, 720})).scale(0).epsilon(0.06));
@@ -566,54 +549,62 @@ TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
     CHECK(Student::Sees("1 2 3 4 5 6 7 8 9 10"));
 }
 
-TEST_CASE("learning: a task says what is missing, after a while") {
+TEST_CASE("learning: a lost task says so, and why") {
     Student student("lesson-10-figure-8");
-    student.ReadUpTo("Crash S1 and get");
-    student.workspace.Apply(views::RunCommandText{"crash S1"});
-    student.Wait(10);
-    CHECK(student.now().unmet_goal_text.empty());
-    student.Wait(50);
-    CHECK(Student::Sees(", the leader of term"));
-    const std::string status = student.now().unmet_goal_text.english();
-    CHECK_MESSAGE(status.find("does not have x=7. ") != std::string::npos,
-                  status);  // An obstacle follows.
+    student.ReadUpTo("Destroy the committed");
+    CHECK(Student::Count("a majority") == 2);
+    student.workspace.Apply(views::RunCommandText{"restart S3"});
+    student.Wait(100);
+    CHECK_FALSE(Student::Sees("a majority"));  // The note was about the start of the task.
+    CHECK(Student::Sees("This attempt has failed. The leader has repaired S3's log"));
+    student.Click("Tryagain");
+    CHECK(student.now().task_is_untouched);
 }
 
-TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then restores the task") {
+TEST_CASE("learning: a task says which timers are held") {
     for (const raft::course::Scenario& lesson : core::Scenarios()) {
-        if (!lesson.InCourse()) continue;
-        CAPTURE(lesson.id);
+        if (lesson.lesson_number.empty()) continue;
         Student student(lesson.id);
         for (; student.now().state != State::kEnded;
              student.workspace.Apply(views::PageRequest{})) {
             if (student.now().state != State::kTask) continue;
-            const raft::sim::EventId before = student.workspace.saved_run().cluster().last_event();
-            student.workspace.Apply(views::PageRequest{Navigation::kShowSolution});
-            REQUIRE(student.now().solution_step.has_value());
-            while (const auto shown = student.now().solution_step) {
-                student.driver.DrawFrame(raft::kSecond * 3 / 2);
-                student.Wait(0);
-                if (student.now().solution_step)
-                    CHECK_MESSAGE(!Student::Sees("Type this command"), Print(shown->command));
+            CAPTURE(student.now().prompt.english());
+            student.Wait(0);
+            // The text does not name servers, so it must be true of each.
+            for (const raft::sim::Server& server : student.workspace.run().cluster().servers()) {
+                CHECK(server.held_timers().election == Student::Sees("timers are paused here."));
+                CHECK(server.held_timers().leader == (Student::Sees("Heartbeats are paused") ||
+                                                      Student::Sees("Heartbeats and election")));
             }
-            CHECK(student.now().state == State::kTask);
-            CHECK(student.workspace.saved_run().cluster().last_event() == before);
-            CHECK(Student::Sees("Now it is your turn."));
         }
-        CHECK_FALSE(student.workspace.saved_run().document().script_problem().has_value());
     }
 }
 
-TEST_CASE("learning: the pointer of \"Show solution\" does not cover a dialog") {
+TEST_CASE("learning: one click delivers a message") {
     Student student("lesson-01-leader-election");
-    while (student.now().state != State::kTask) student.workspace.Apply(views::PageRequest{});
-    student.workspace.Apply(views::PageRequest{Navigation::kShowSolution});
+    student.ReadUpTo("You are the network");
+    student.Wait(kGlideTenths);
+    student.driver.Click(student.ui.view_state.Of<views::PictureBoxes>().messages.at(0).center());
     student.Wait(1);
-    CHECK(!ImGui::GetForegroundDrawList()->VtxBuffer.empty());
-    student.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
-    student.Wait(2);
-    REQUIRE(student.now().solution_step.has_value());
-    CHECK(ImGui::GetForegroundDrawList()->VtxBuffer.empty());
+    CHECK(Student::Sees("voted for S3"));
+}
+
+TEST_CASE("learning: a page has only the marks that its script asks for") {
+    const auto script = [](const std::string& marks) {
+        return LessonOf(
+            "cluster 3\ntimeout S1\nrun 100ms\nisolate S3\nput x 1 to S1\nrun until S2 holds "
+            "1:x=1\n"
+            "show ring logs links terms commit\nsay \"Look.\"" +
+            marks + "\n");
+    };
+    const std::map<std::string, std::string> texts = {
+        {"tally", "knows entry"}, {"majorities", "No majority"}, {"check", "S1 to S2, delivered"}};
+    for (const auto& requested : texts) {
+        Student student(script(" about " + requested.first));
+        student.Wait(kGlideTenths);
+        for (const auto& [mark, text] : texts)
+            CHECK_MESSAGE(Student::Sees(text) == (mark == requested.first), mark);
+    }
 }
 
 TEST_CASE("learning: Space on a step that takes a click asks for an answer") {
@@ -625,23 +616,23 @@ TEST_CASE("learning: Space on a step that takes a click asks for an answer") {
 }
 
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
-    Student student("lesson-01-leader-election");
-    student.ReadUpTo("Now crash the leader");
+    Student student("lesson-01b-class-election");
+    student.ReadUpTo("Send David home");
     student.Wait(kGlideTenths);
     const auto places = student.ui.view_state.Of<views::PictureBoxes>();
-    student.driver.Click(places.server_centers.at(3) + render::Vec2{0, 30});
+    student.driver.Click(places.server_centers.at(2) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Force an election timeout"));
     CHECK_FALSE(Student::Sees("1.5 times"));
     CHECK(Student::PlaceOf("timeout").y <
           student.ui.view_state.Of<views::LessonLayout>().illustration_area.max.y);
-    student.ReadUpTo("S3 has crashed");
+    student.ReadUpTo("Who tells the others");
     CHECK_FALSE(Student::Sees("Force an election timeout"));
 }
 
 TEST_CASE("learning: a side run keeps the lesson's plain layout; panels appear on request") {
     Student student("lesson-04-log-replication");
-    student.ReadUpTo("S1 waits for a majority");
+    student.ReadUpTo("S1 sends the entry");
     student.driver.Press(ImGuiKey_C);
     student.Wait(0);
     CHECK(Student::Sees("This is your own run."));

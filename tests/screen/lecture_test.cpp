@@ -303,7 +303,7 @@ TEST_CASE("lecture: choices have a letter and a line each, and the next press ma
     CHECK((talk.number() == 3 && marked().empty()));
 }
 
-TEST_CASE("lecture: the slide after a question keeps its choices, unless its notes need the room") {
+TEST_CASE("lecture: the slide after a question keeps its choices, also beside a note") {
     for (const std::string note : {"", "brace S1 S2 \"a long note on the right\"\n"}) {
         const auto deck = exports::DrawDeck(
             {{ScriptOf(
@@ -312,7 +312,7 @@ TEST_CASE("lecture: the slide after a question keeps its choices, unless its not
                 note + "say \"d\"\n")}},
             {});
         const std::string svg = exports::SvgOf(deck.value().slides.at(1).figure);
-        CHECK((svg.find(">Yes<") != svg.npos) == note.empty());
+        CHECK(svg.find(">Yes<") != svg.npos);
     }
 }
 

@@ -322,7 +322,7 @@ static void ClickOption(Program& program, const std::string& text) {
 
 TEST_CASE("options: each extension links to its lesson, which returns to the sandbox") {
     const std::pair<std::string, std::string> lessons[] = {
-        {"No-op entry", "lesson-11-no-op-entry"},
+        {"No-op entry", "lesson-10-figure-8"},
         {"Disk delay", "lesson-14-persistent-state"},
         {"Fast backoff", "log-repair-fast"},
         {"Pipelining", "replicator"},
@@ -678,8 +678,8 @@ TEST_CASE("places: a question opens the page that answers it, in large type from
         Program program;
         program.Do(views::OpenScenario{origin});
         program.Search("Why does a new leader append an empty no-op entry?");
-        return FindFrameText("belongstoitsown").value().x -
-               FindFrameText("Thenewleader'sno-opbelongs").value().x;
+        return FindFrameText("Ifnoclientwrites").value().x -
+               FindFrameText("Backto(c)once").value().x;
     };
     const float usual_width = width_of_answer("leader-crash");
     CHECK(width_of_answer("lecture-1") > 1.2F * usual_width);

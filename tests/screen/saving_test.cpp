@@ -478,7 +478,7 @@ TEST_CASE("saving: the sandbox leads back to the slide from which it was opened"
 TEST_CASE("saving: Undo and Redo work in a task") {
     Window window;
     window.Open(
-        "# lesson: X\ncluster 3\ntask \"Elect\" until leader S1\ntimeout S1\n"
+        "# lesson: X\ncluster 3\ntask \"Elect\" until leader S1 allows crash\ntimeout S1\n"
         "run until leader S1\ndone\n");
     window.Do("crash S2");
     window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);

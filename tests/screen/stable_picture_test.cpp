@@ -212,11 +212,6 @@ class Reader {
         const bool says_new = mark.find("Newcluster") != std::string::npos;
         const bool says_back = mark.find("Samecluster,rewound") != std::string::npos;
         if (now.cluster_id != before->cluster_id) {
-            // A slide needs no mark if both its title and its kind of picture are new.
-            if (workspace_.place().in_present_mode && narration.example.is_evidently_new) {
-                CHECK(narration.slide.title != before->narration.slide.title);
-                return;
-            }
             // The closing page returns to the picture of an earlier page.
             CHECK((says_new || (says_back && narration.state == Narration::State::kEnded)));
             return;

@@ -1037,9 +1037,9 @@ if (name === 'chromium') {
     const choices = [...content.querySelectorAll('.choices button')];
     if (!hasLayout('lesson')) return void press(find(/^(Start|Continue) the course/));
     if (page === 'end') return void press(find(/^Back/));
-    const isTask = Boolean(find(/^Reset/));
-    if (find(/^Skip/) || choices.length === 0) {
-      press(find(/^Skip/) ?? content.querySelector('.primary'));
+    const isTask = Boolean(find(/^Show solution/));
+    if (find(/^(Skip|Show solution)/) || choices.length === 0) {
+      press(find(/^(Skip|Show solution)/) ?? content.querySelector('.primary'));
       return isTask ? {page, isRight: false} : null;
     }
     press(choices[Math.floor(luck * choices.length)]);

@@ -13,10 +13,12 @@ function solutionsOf(path) {
     [/^snapshot (S\d)$/, '$1: Take a snapshot'], [/^clock (S\d) 1.5$/, '$1: Run the clock at 1.5'],
     [/^transfer (S\d)$/, '$1: Transfer leadership'], [/^promote (S\d)$/, '$1: Promote'],
     [/^remove (S\d)$/, '$1: Remove'], [/^disk (S\d) ok$/, '$1: Let disk writes succeed'],
+    [/^cut (S\d) (S\d)$/, '$1: Cut the link to $2'],
+    [/^deliver \w+ (S\d) -> (S\d)$/, '.*: $1 to $2: Deliver'],
   ];
   return [...readFileSync(path, 'utf8').matchAll(/^task .*\n([^]*?)^done\b/gm)].map(([, body]) => {
     const lines = body.split('\n');
-    return lines.filter(line => !/^(hint|offer|expect|#|$)/.test(line)).map(line => {
+    return lines.filter(line => !/^(hint|fail|offer|expect|#|$)/.test(line)).map(line => {
       // The button may write another value than the solution does.
       if (line.startsWith('run ')) return {command: line.replace(/(answered) "put .*"/, '$1')};
       const offer = lines.find(one => one.startsWith('offer ') && one.includes(` ${line}`));
@@ -38,7 +40,7 @@ function finishLesson(solutions) {
   const press = button => { button.click(); draw(); draw(); };
   const solve = steps => {
     for (const {button: pattern, command} of steps) {
-      if (!find('Reset')) return;
+      if (!find('Show solution')) return;
       // One lesson names the servers after pupils.
       const servers = document.querySelector('table').querySelectorAll('th[scope=row]');
       const button = pattern?.replace(/S(\d)/g, (_, number) => servers[number - 1].textContent);
@@ -61,9 +63,9 @@ function finishLesson(solutions) {
       return /Right at the first attempt: \d+ of \d+/
           .exec(document.querySelector('main').textContent)?.[0] ?? '';
     }
-    if (find('Hint|Show solution') && find('Reset')) {
+    if (find('Show solution')) {
       solve(solutions.shift());
-      for (let i = 0; i < 50 && find('Reset'); ++i) advance();
+      for (let i = 0; i < 50 && find('Show solution'); ++i) advance();
       if (!shows('Task complete.')) throw new Error('the solution does not complete the task');
       continue;
     }

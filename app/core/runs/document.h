@@ -121,10 +121,9 @@ class Document {
     [[nodiscard]] const raft::sim::Event* EventOfStep();
     // Return the cluster before the latest step, and at the earlier `cursor` of this branch, so
     // that a picture can highlight what has changed since. Null if there is nothing to highlight.
-    // The pointer is valid until the next call of either. A new result costs a replay, which after
+    // The pointer is valid until the next call. A new result costs a replay, which after
     // a seek needs `may_replay`.
     [[nodiscard]] const raft::sim::Cluster* ClusterBeforeStep(bool may_replay);
-    [[nodiscard]] const raft::sim::Cluster* ClusterAt(const raft::sim::HistoryCursor& cursor);
 
     // ---- Recording changes that were made through `history()` and `runner()` ----
 

@@ -158,17 +158,6 @@ const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
     return earlier_cluster_.get();
 }
 
-const raft::sim::Cluster* Document::ClusterAt(const raft::sim::HistoryCursor& cursor) {
-    if (!history_.HasReached(cursor)) return nullptr;
-    const std::pair key(Place{cursor.branch, cursor.position, CurrentPlace().jump_count},
-                        EventId{0});
-    if (earlier_cluster_ == nullptr || earlier_cluster_key_ != key) {
-        earlier_cluster_ = std::make_shared<raft::sim::Cluster>(history_.At(cursor));
-        earlier_cluster_key_ = key;
-    }
-    return earlier_cluster_.get();
-}
-
 // ---- The caption ----
 
 Document::ToldStep Document::StepToTell() {

@@ -33,10 +33,11 @@ void LessonPlayer::Reset() {
 // ---- Pages ----
 
 void LessonPlayer::WithLessonRunner(const std::function<void()>& action) {
-    const bool was_playing = lesson_runner_.playing();
+    const bool was_animating = lesson_runner_.animation_end_position().has_value();
     action();
     // The lesson runner's look-ahead and rewind must not count as a seek.
-    if (!was_playing && lesson_runner_.playing()) document_.feed().MarkInSync(document_.history());
+    if (!was_animating && lesson_runner_.animation_end_position())
+        document_.feed().MarkInSync(document_.history());
     if (lesson_runner_.TakeClusterChanged()) document_.OnHistoryReplaced();
     document_.ReportScriptProblem();
     document_.Sync();
@@ -66,8 +67,8 @@ void LessonPlayer::TurnPage(const views::PageRequest& request) {
                 return lesson_runner_.GoBack(lesson_context());
             case Navigation::kHint:
                 return lesson_runner_.ShowHint();
-            case Navigation::kShowSolution:
-                return lesson_runner_.ShowSolution(lesson_context());
+            case Navigation::kShowAnswer:
+                return lesson_runner_.RevealAnswer(lesson_context());
             case Navigation::kRetry:
                 return lesson_runner_.TryAgain(lesson_context());
             case Navigation::kShowWrongAnswer:

@@ -209,7 +209,8 @@ AnnotationLines AnnotationsHere(Run& run) {
     const raft::sim::History& history = run.history();
     const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();
     AnnotationLines found;
-    if (run.playing() || run.lesson().has_left_page()) return found;
+    if (run.playing() || run.lesson().has_left_page() || lesson_runner.HasLeftTaskStart(history))
+        return found;
     if (lesson_runner.active()) {
         for (std::size_t i = lesson_runner.page_start_line(); i < lesson_runner.page_end_line();
              ++i) {

@@ -600,7 +600,7 @@ Rect BoundsAtAllSteps(std::span<const FigureSteps::Step> steps, std::size_t view
 // legend below the logs, and the banner of an injected bug on the left.
 class PictureComposer {
   public:
-    // `questions` are those of `steps` whose slides list choices.
+    // `questions` are those of `steps` whose slides list choices, open or answered.
     PictureComposer(std::span<const FigureSteps::Step> steps,
                     std::span<const FigureSteps::Step> questions, const FigureOptions& options,
                     const SectionLayout& layout)
@@ -627,7 +627,7 @@ class PictureComposer {
         }
         Place(layout.figure_size.x);
         if (questions.empty()) return;
-        // Slides without choices may use the choices' area, such as for notes on the answer.
+        // Slides without choices may use the choices' area.
         ViewPlacement& last = placements_.back();
         last.bounds.max.x = std::max(BoundsAtAllSteps(questions, placements_.size() - 1).max.x,
                                      last.bounds.max.x - layout.choices_width / last.scale);
@@ -692,9 +692,6 @@ class PictureComposer {
         DrawSmall(*drawing, *step.bug_banner, 0, size.y);
         picture.bounds = render::Union(bounds.value_or(Rect()), drawing->Bounds());
         picture.choices_width = layout_.choices_width;
-        picture.has_room_for_choices =
-            layout_.choices_width > 0 &&
-            drawing->Bounds().max.x <= size.x - layout_.choices_width + kOverhangMax;
         return picture;
     }
 
@@ -849,7 +846,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     const std::vector<FigureSteps::Step>& drawn_steps = drawn.value().steps;
     std::vector<FigureSteps::Step> questions;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (!section.slides[i].choices.empty()) questions.push_back(drawn_steps[i]);
+        if (!section.slides[i].listed_choices().empty()) questions.push_back(drawn_steps[i]);
     }
     const PictureComposer& composer =
         section.composer.emplace(drawn_steps, questions, figure_options, layout);
@@ -992,8 +989,9 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
         std::ranges::any_of(section.slides, &views::SlideContent::has_long_caption);
     for (views::SlideContent& slide : section.slides) {
         slide.has_long_caption = has_long_caption;
-        layout.choices_width = std::max(layout.choices_width,
-                                        views::WidthOfChoices(slide_text.metrics(), slide.choices));
+        layout.choices_width =
+            std::max(layout.choices_width,
+                     views::WidthOfChoices(slide_text.metrics(), slide.listed_choices()));
     }
     const Rect box = FigureBoxOf(section.slides.front());
     layout.figure_size = box.max - box.min;
@@ -1146,7 +1144,6 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
                      raft::course::Example& example, SlideText& slide_text, Deck& deck) {
     std::vector<SlideStep> section;
     example.cluster_id = UINT64_MAX;  // No cluster is shared with the previous part.
-    std::size_t previous_number = 0;
     for (const std::size_t number : plan.step_numbers) {
         if (options.on_progress)
             options.on_progress(LastNumberOf(deck) + section.size() + 1, slide_count);
@@ -1169,9 +1166,6 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
                 example.change == Change::kBackInTime)
                 example.change = Change::kNone;
         }
-        // The lesson runner has compared the step with the one before it in the script.
-        example.is_evidently_new = std::exchange(previous_number, number) + 1 == number &&
-                                   run.narration().example.is_evidently_new;
         step.value().example = example;
         if (!section.empty() && !InSameSection(section.back(), step.value(), plan.part)) {
             if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())

@@ -84,7 +84,6 @@ constexpr LessonTopic kLessonTopics[] = {
     {"snapshots", _("Snapshots"), "§7"},
     {"reads", _("Linearizable reads and leases"), "§8"},
     {"membership", _("Membership changes"), "§6"},
-    {"production", _("Appendix: Raft in production")},
 };
 
 }  // namespace

@@ -101,7 +101,7 @@ struct Topic {
 struct LessonTopic {
     std::string_view id{};  // As in `Scenario::topic_id`.
     MsgId title{};
-    const char* paper_section = "";  // In the Raft paper; empty for the appendix.
+    const char* paper_section = "";  // In the Raft paper.
 };
 // Returns the topics of the course, in order.
 [[nodiscard]] std::span<const LessonTopic> LessonTopics();

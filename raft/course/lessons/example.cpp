@@ -35,7 +35,6 @@ LocalizedText Example::Label() const {
 Example Example::ForTitledSlide() const {
     Example example = *this;
     example.is_numbered = false;
-    if (is_evidently_new && change == Change::kNewCluster) example.change = Change::kNone;
     return example;
 }
 

@@ -20,15 +20,13 @@ struct Example {
     Change change = Change::kNone;
     std::uint64_t cluster_id = 0;  // Any value that differs from one cluster to the next.
     sim::HistoryCursor cursor{};
-    // The cluster is new, and the slide's title and picture already make that obvious.
-    bool is_evidently_new = false;
 
     // Returns the example of the next picture, which shows `next_cursor` of `history`.
     [[nodiscard]] Example Next(std::uint64_t next_cluster_id, const sim::History& history,
                                const sim::HistoryCursor& next_cursor) const;
     // Returns "New cluster · Example 2", "Example 2" or the like; empty if there is nothing to say.
     [[nodiscard]] LocalizedText Label() const;
-    // Returns the example for a slide with a title: unnumbered, and without an evident change.
+    // Returns the example for a slide with a title: it has no number.
     [[nodiscard]] Example ForTitledSlide() const;
 };
 

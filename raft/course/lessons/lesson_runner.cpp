@@ -6,7 +6,6 @@
 #include <span>
 #include <variant>
 
-#include "raft/base/text.h"
 #include "raft/course/lessons/choices.h"
 #include "raft/course/lessons/requested_action.h"
 #include "raft/course/lessons/script_pages.h"
@@ -23,8 +22,9 @@ namespace raft::course {
 
 namespace {
 
-bool SendsRequest(const sim::Command& command) {
-    return CommandSpecOf(Unscheduled(command)).category == sim::CommandCategory::kClients;
+// Returns whether `command` is one of those that a task must allow before the student may give it.
+bool ChangesRun(const sim::Command& command) {
+    return sim::KindOf(command) <= sim::CommandKind::kSilentAction;
 }
 
 void MarkOpenQuestion(Narration& narration, bool text_is_question) {
@@ -96,26 +96,35 @@ std::optional<LessonRunner::Page> LessonRunner::PageAt(std::size_t line) {
         page.choices = ChoicesAfter(script_, line);
         page.end_line += page.choices.size();
         page.tried_choices.resize(page.choices.size());
-    } else if (const auto* const task = executed_line.command.As<sim::Task>()) {
-        page.kind = Page::Kind::kTask;
-        page.prompt = task->text;
-        page.goal = task->goal;
-        page.forbidden_words = task->forbidden_words;
-        page.deadline = TaskDeadline(script_, line);
-        page.line_after_task = page.end_line;
-        while (page.line_after_task < script_.lines.size()) {
-            const sim::Script::Line& next_line = script_.lines[page.line_after_task++];
-            if (const auto* const hint = next_line.command.As<sim::Hint>())
-                page.hints.push_back(hint->text);
-            if (const auto* const button = next_line.command.As<sim::OptionButton>())
-                page.option_buttons.push_back(*button);
-            if (next_line.command.Is<sim::EndOfTask>()) break;
-            page.solution.push_back(next_line.command);
-        }
+    } else if (executed_line.command.Is<sim::Task>()) {
+        ReadTask(line, page);
     } else {
         return std::nullopt;
     }
     return page;
+}
+
+void LessonRunner::ReadTask(std::size_t line, Page& page) const {
+    const sim::Task& task = *script_.lines[line].command.As<sim::Task>();
+    page.kind = Page::Kind::kTask;
+    page.prompt = task.text;
+    page.goal = task.goal;
+    page.allowed_keywords = task.allowed_keywords;
+    page.opens_playing = task.opens_playing;
+    page.line_after_task = page.end_line;
+    while (page.line_after_task < script_.lines.size()) {
+        const sim::Command& command = script_.lines[page.line_after_task++].command;
+        if (command.Is<sim::EndOfTask>()) break;
+        if (const auto* const hint = command.As<sim::Hint>()) page.hints.push_back(hint->text);
+        if (const auto* const failure = command.As<sim::TaskFailure>())
+            page.failures.push_back(*failure);
+        if (const auto* const button = command.As<sim::OptionButton>())
+            page.option_buttons.push_back(*button);
+        page.solution.push_back(command);
+        const std::string keyword = CommandSpecOf(Unscheduled(command)).keyword;
+        if (ChangesRun(command) && std::ranges::count(page.allowed_keywords, keyword) == 0)
+            page.allowed_keywords.push_back(keyword);
+    }
 }
 
 void LessonRunner::Resume(Run run) {
@@ -148,7 +157,7 @@ void LessonRunner::Resume(Run run) {
     Wait(replay);
     while (Is<OpenTask>() && replay.cluster().last_event() < history.cluster().last_event()) {
         const bool has_stepped = replay.StepEvent();
-        CheckTaskDone(replay);
+        CheckTask(replay);
         replay.ClearEvents();
         if (!has_stepped) break;
     }
@@ -219,7 +228,8 @@ void LessonRunner::RunAhead(Run run) {
         destination_cursor.branch != look_ahead->start_cursor.branch ||
         destination_cursor.position == look_ahead->start_cursor.position) {
         pages_[*target_page].skips_animation = true;
-        if (history.position() != destination_cursor.position) history.Go(destination_cursor);
+        // Also if it is there already: a jump makes the views read the events that were skipped.
+        history.Go(destination_cursor);
         page_index_ = *target_page;
         return Arrive(run);
     }
@@ -375,11 +385,13 @@ void LessonRunner::Arrive(Run run) {
 
 void LessonRunner::Wait(const sim::History& history) {
     const Page& page = current_page();
-    if (page.kind == Page::Kind::kTask && !page.is_finished) {
-        state_ = OpenTask{sim::ConditionWatch(page.goal, history.cluster().last_event())};
-    } else {
-        state_ = Waiting{};
-    }
+    state_ = Waiting{};
+    if (page.kind != Page::Kind::kTask || page.is_finished) return;
+    const sim::EventId since = history.cluster().last_event();
+    OpenTask task{.goal_watch = {page.goal, since}, .is_running = page.opens_playing};
+    for (const sim::TaskFailure& failure : page.failures)
+        task.failure_watches.emplace_back(failure.condition, since);
+    state_ = std::move(task);
 }
 
 std::size_t LessonRunner::ShownPageIndex() const {
@@ -413,25 +425,7 @@ void LessonRunner::Advance(Run run, Micros elapsed) {
 }
 
 void LessonRunner::AdvanceTask(sim::History& history, Micros real_elapsed) {
-    // Delay the hint after the task starts and after each action.
-    constexpr Micros kHintDelay = 5 * kSecond;
     OpenTask& task = *As<OpenTask>();
-    const Page& page = current_page();
-    // The analysis of what blocks the goal is too slow for every frame.
-    const bool is_due = task.unmet_goal_text.empty() ||
-                        (task.idle_time + real_elapsed) / kSecond > task.idle_time / kSecond;
-    task.idle_time += real_elapsed;
-    if (is_due && task.idle_time > kHintDelay && !(task.is_running && task.time_until_solved)) {
-        sim::ConditionWatch watch = task.goal_watch;
-        const bool expects_requests =
-            page.deadline.has_value() || std::ranges::any_of(page.solution, SendsRequest);
-        if (!watch.Holds(history.cluster().simulation())) {
-            task.unmet_goal_text = WhySettingFails(history.cluster());
-            if (task.unmet_goal_text.empty())
-                task.unmet_goal_text =
-                    DescribeUnmetGoal(watch, history.cluster(), expects_requests);
-        }
-    }
     if (!task.is_running) return;
     real_time_remainder_ += real_elapsed;
     const Micros slowdown =
@@ -444,11 +438,10 @@ void LessonRunner::AdvanceTask(sim::History& history, Micros real_elapsed) {
     real_time_remainder_ %= slowdown;
     while (history.NextDue() && *history.NextDue() <= target_time) {
         task.is_running = history.StepEvent();  // It fails at a limit.
-        CheckTaskDone(history);
+        CheckTask(history);
         if (!playing()) return;
     }
     history.RunUntil(target_time);
-    if (page.deadline && history.now() >= *page.deadline) FailTask(history);
 }
 
 void LessonRunner::Finish(Run run) {
@@ -500,12 +493,12 @@ void LessonRunner::Continue(Run run) {
                    (!page.is_finished || (page_index_ + 1 == pages_.size() &&
                                           run.history.position() == page.cursor.position))) {
             RecordAttempt(std::nullopt, false);
-            RestartTask(run);  // The author's solution comes next.
+            if (PlaySolution(run)) return;  // Otherwise the script runs it, and reports any fault.
         }
         if (page_index_ + 1 < pages_.size()) return MoveTo(run, page_index_ + 1);
         if (page.kind == Page::Kind::kTask && page.is_finished) {
             run.runner.Jump(run.history, page.line_after_task);
-            run.runner.IgnoreFailures(run.history.branch());
+            if (!page.solution_was_shown) run.runner.IgnoreFailures(run.history.branch());
         }
     }
     RunAhead(run);
@@ -622,9 +615,8 @@ void LessonRunner::FollowVerdict(Run run, const std::string& scene_name, Localiz
 }
 
 void LessonRunner::GoBack(Run run) {
-    if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
     if (!active() || pages_.empty()) return;
-    if (TaskFailed()) return RestartTask(run);
+    if (Is<SolutionPlayback>() || TaskFailed()) return RestartTask(run);
     const bool stays_on_page = Is<LookingAhead, Animation, Feedback>();
     if (!stays_on_page && current_page().is_answer_marked) return MarkAnswer(false);
     if (!stays_on_page && page_index_ == 0) return;
@@ -633,7 +625,7 @@ void LessonRunner::GoBack(Run run) {
 
 bool LessonRunner::ReturnToPage(Run run, std::size_t number) {
     if (!active() || pages_.empty() || number == 0) return false;
-    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
+    if (Is<SolutionPlayback>()) RestartTask(run);
     if (pages_.back().kind == Page::Kind::kEnd) number = std::min(number, pages_.size());
     // The questions of a `be` block exist before the student has reached them.
     const auto is_open = [this](const Page& page) { return AwaitsFirstAttempt(page); };
@@ -831,10 +823,10 @@ void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t lin
 
 // Removes the screen parts that need the script, and adds those needed to run the cluster.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
-    std::erase(parts, sim::ScreenPart::kBranches);
     std::erase(parts, sim::ScreenPart::kWaiting);
-    parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks,
-                               sim::ScreenPart::kTimers, sim::ScreenPart::kClients});
+    parts.insert(parts.end(),
+                 {sim::ScreenPart::kRing, sim::ScreenPart::kLinks, sim::ScreenPart::kTimers,
+                  sim::ScreenPart::kClients, sim::ScreenPart::kLost});
 }
 
 }  // namespace
@@ -880,11 +872,6 @@ void LessonRunner::NumberExamples(const sim::History& history, std::size_t first
         const auto cluster_id =
             ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
         if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
-        const Page* const previous = &page == pages_.data() ? nullptr : &page - 1;
-        example.is_evidently_new = previous != nullptr &&
-                                   example.change == Example::Change::kNewCluster &&
-                                   (!previous->shows_cluster ||
-                                    LooksUnrelated(script_, previous->end_line, page.end_line));
         page.example = example;
     }
 }
@@ -942,15 +929,6 @@ static Narration::JudgedAnswer WithoutRightAnswer(Narration::JudgedAnswer answer
     return answer;
 }
 
-const sim::HistoryCursor* LessonRunner::PreviousPageCursor() const {
-    if (!active() || ended() || page_index_ == 0) return nullptr;
-    const Page& page = pages_[page_index_];
-    const Page& previous = pages_[page_index_ - 1];
-    const bool continues = page.example.change == Example::Change::kNone &&
-                           previous.cluster_index == page.cluster_index;
-    return continues ? &previous.cursor : nullptr;
-}
-
 Narration::JudgedAnswer LessonRunner::AnswerOfScene() const {
     const Page& page = current_page();
     if (!page.supposed_choice) return WithoutRightAnswer(JudgedAt(page));
@@ -1002,9 +980,10 @@ void LessonRunner::AddPromptTo(Narration& narration) const {
     if (ended()) narration.chosen_bugs = ChosenBugs();
     if (ended() && !narration.chosen_bugs) narration.score = ResultSoFar();
     narration.has_more_hints = page.shown_hint_count < page.hints.size();
-    narration.task_was_solved = page.was_solved;
+    narration.allowed_keywords = page.allowed_keywords;
     narration.solution_was_shown = page.solution_was_shown;
-    if (const auto* const task = As<OpenTask>()) narration.unmet_goal_text = task->unmet_goal_text;
+    if (const auto* const task = As<OpenTask>())
+        narration.setting_feedback = task->setting_feedback;
 }
 
 void LessonRunner::AddFeedbackTo(Narration& narration) const {
@@ -1055,8 +1034,10 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
         narration.first_shown_request_time = start_time;
     AdaptToSideRun(*parts);
     if (narration.slide.title.empty()) return;
-    // The captions name terms and commits, whatever the slide has left out.
-    parts->insert(parts->end(), {sim::ScreenPart::kTerms, sim::ScreenPart::kCommit});
+    // The captions name terms, commits and their causes, whatever the slide has left out.
+    parts->insert(parts->end(),
+                  {sim::ScreenPart::kTerms, sim::ScreenPart::kCommit, sim::ScreenPart::kTally,
+                   sim::ScreenPart::kMajorities, sim::ScreenPart::kCheck});
     // Show the votes, because the slide's annotations about them no longer apply.
     if (std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
         parts->push_back(sim::ScreenPart::kVotes);
@@ -1093,18 +1074,18 @@ Narration LessonRunner::CurrentNarration() const {
     narration.allows_side_run = AllowsSideRun();
     narration.side_run_awaits_answer = !narration.allows_side_run && HasClusterForSideRun() &&
                                        current_page().kind == Page::Kind::kQuestion;
-    if (const auto* const cursor = PreviousPageCursor())
-        narration.previous_page_time = cursor->position.at;
+    if (!ended() && page_index_ > 0 && page.example.change == Example::Change::kNone &&
+        pages_[page_index_ - 1].cluster_index == page.cluster_index)
+        narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
     // The text above a task describes the state before it.
     const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
     narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;
-    narration.subjects = page.subjects;
+    narration.subjects = pages_[ShownPageIndex()].subjects;
     using Shown = Narration::State;
     if (const auto* const playback = As<SolutionPlayback>()) {
         AddPromptTo(narration);
-        const ShownStep& step = playback->steps.front();
-        narration.solution_step = {step.command, static_cast<float>(playback->elapsed) /
-                                                     static_cast<float>(step.display_time)};
+        narration.solution_step = playback->steps.front().action;
+        narration.selected_targets = playback->steps.front().targets;
         narration.state = Shown::kAnimating;
         return narration;
     }
@@ -1164,6 +1145,12 @@ void LessonRunner::RestartTask(Run run) {
     Page& page = current_page();
     const bool goes_back = history.position() != page.cursor.position;
     RestorePage(run, page);
+    // The lines after the task will run again, and a bookmark cannot be set twice.
+    for (std::size_t i = page.line_after_task;
+         i < script_.lines.size() && !StartsNewCluster(script_, i); ++i) {
+        if (const auto* const bookmark = script_.lines[i].command.As<sim::SetBookmark>())
+            static_cast<void>(history.Do(sim::RemoveBookmark{bookmark->name}));
+    }
     if (!history.at_end()) {
         runner.Follow(history, std::nullopt);
         // A new branch keeps the script position of its fork point.
@@ -1171,48 +1158,60 @@ void LessonRunner::RestartTask(Run run) {
         runner.Follow(history, std::nullopt);
         page.cursor = history.cursor();
     }
-    page.is_finished = false;
+    page.is_finished = page.solution_was_shown = false;
     page.solved_cursor.reset();
     Arrive(run);
     has_returned_ = goes_back;
 }
 
-void LessonRunner::ShowSolution(Run run) {
-    // Long enough to see the pointer move, the menu open and the click.
-    constexpr Micros kDisplayTimePerAction = 2400 * kMillisecond;
+void LessonRunner::RevealAnswer(Run run) {
     if (Is<Waiting, Feedback>() && !pages_.empty() &&
         current_page().kind == Page::Kind::kQuestion && !current_page().is_finished)
-        return ShowAnswer(run);
-    if (!waits_for_action()) return;
+        ShowAnswer(run);
+}
+
+bool LessonRunner::PlaySolution(Run run) {
+    // Long enough to read what the action is, and to find its target.
+    constexpr Micros kDisplayTimePerAction = 1500 * kMillisecond;
     auto& [history, runner] = run;
-    RecordAttempt(std::nullopt, false);
     RestartTask(run);
     const auto script_branch = runner.BranchAtScript(history);
     const sim::EventId event_limit = history.cluster().last_event() + sim::kQuickCheckEvents;
     std::vector<ShownStep> steps;
+    ShownStep step;
+    bool has_failed = false;
     for (const sim::Command& command : current_page().solution) {
-        const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
-        if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
-        const sim::HistoryCursor start_cursor = history.cursor();
-        if (is_action && !history.Do(command).ok()) break;
-        if (!is_action) {
+        step.from = history.cursor();
+        if (sim::KindOf(command) == sim::CommandKind::kAction) {
+            step.action = command;
+            step.targets = TargetsOfAction(command, history.cluster());
+            step.display_time = kDisplayTimePerAction;
+            has_failed = !history.Do(command).ok();
+        } else if (sim::KindOf(command) == sim::CommandKind::kTime) {
             const sim::History::IncrementalRun incremental_run = history.Begin(command);
             const bool finished = incremental_run.advance(history, event_limit);
             if (!finished) history.CancelRun(incremental_run);
-            if (!finished || !history.TakeFailure().ok()) break;
+            has_failed = !finished || !history.TakeFailure().ok();
+            step.targets.clear();
+            step.display_time =
+                std::clamp((history.now() - step.from.position.at) * kSlowdownWithMessages,
+                           kSecond / 2, kAnimationMax);
+        } else {
+            continue;
         }
-        const Micros display_time =
-            (history.now() - start_cursor.position.at) * kSlowdownWithMessages;
-        steps.push_back({command, start_cursor, history.cursor(),
-                         is_action ? kDisplayTimePerAction
-                                   : std::clamp(display_time, kSecond / 2, kAnimationMax)});
+        if (has_failed) break;
+        step.to = history.cursor();
+        steps.push_back(step);
     }
-    steps.push_back(
-        {sim::Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
     runner.Follow(history, script_branch);
     history.ClearEvents();
+    if (has_failed || steps.empty()) {
+        RestartTask(run);
+        return false;
+    }
     history.Go(current_page().cursor);
     state_ = SolutionPlayback{std::move(steps)};
+    return true;
 }
 
 void LessonRunner::AdvanceSolutionPlayback(Run run, Micros elapsed) {
@@ -1226,15 +1225,17 @@ void LessonRunner::AdvanceSolutionPlayback(Run run, Micros elapsed) {
                                  length * playback.elapsed / step.display_time);
         return;
     }
+    if (playback.steps.size() == 1) return EndSolutionPlayback(run);
     run.history.Go(step.to);
     playback.elapsed = 0;
     playback.steps.erase(playback.steps.begin());
-    if (playback.steps.empty()) EndSolutionPlayback(run);
 }
 
 void LessonRunner::EndSolutionPlayback(Run run) {
-    RestartTask(run);
-    current_page().solution_was_shown = true;
+    Page& page = current_page();
+    page.solved_cursor = As<SolutionPlayback>()->steps.back().to;
+    page.is_finished = page.solution_was_shown = true;
+    JumpTo(run, page_index_);
 }
 
 void LessonRunner::TryAgain(Run run) {
@@ -1269,7 +1270,7 @@ bool LessonRunner::AllowsSideRun() const {
 bool LessonRunner::StopForSideRun(Run run) {
     if (pages_.empty() || Is<LeftPage>()) return false;
     if (Is<LookingAhead>()) GoBack(run);
-    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
+    if (Is<SolutionPlayback>()) RestartTask(run);
     SetRunning(false);
     return true;
 }
@@ -1350,8 +1351,8 @@ void LessonRunner::AfterAct(Run run) {
     if (!GoesThrough(run.history, run.history.cursor(), current_page().cursor)) {
         return RestorePage(run, current_page());
     }
-    *task = {.goal_watch = std::move(task->goal_watch), .is_running = true};
-    CheckTaskDone(run.history);
+    task->is_running = true;
+    CheckTask(run.history);
     if (Is<OpenTask>()) ForecastTask(run.history);
 }
 
@@ -1360,8 +1361,9 @@ void LessonRunner::ForecastTask(const sim::History& history) {
     OpenTask& task = *As<OpenTask>();
     sim::Cluster future_cluster = history.cluster();
     sim::ConditionWatch watch = task.goal_watch;
-    const Micros span = 2 * sim::StableLeaderDuration(future_cluster);
-    const Micros horizon = current_page().deadline.value_or(history.now() + span);
+    const Micros horizon = history.now() + 2 * sim::StableLeaderDuration(future_cluster);
+    task.time_until_solved.reset();
+    task.setting_feedback = {};
     while (future_cluster.last_event() < history.cluster().last_event() + kEventsMax &&
            future_cluster.NextDue().value_or(horizon) < horizon && future_cluster.StepEvent()) {
         if (watch.Holds(future_cluster.simulation())) {
@@ -1370,43 +1372,26 @@ void LessonRunner::ForecastTask(const sim::History& history) {
         }
         future_cluster.ClearEvents();
     }
+    for (const sim::OptionButton& button : current_page().option_buttons) {
+        if (sim::ValueOf(history.cluster().options(), button.option.name) == button.option)
+            task.setting_feedback = button.feedback;
+    }
 }
 
 void LessonRunner::ObserveEvents(const sim::History& history) {
-    if (auto* const task = As<OpenTask>())
-        static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
+    auto* const task = As<OpenTask>();
+    if (task == nullptr) return;
+    static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
+    for (sim::ConditionWatch& watch : task->failure_watches)
+        static_cast<void>(watch.Holds(history.cluster().simulation()));
 }
-
-namespace {
-
-// Returns the words of a command as it is written: "partition", "S1", "S2".
-std::vector<std::string> WordsOf(const sim::Command& command) {
-    std::string line = sim::Print(command);
-    std::ranges::replace_if(
-        line, [](char c) { return c == '{' || c == '}'; }, ' ');
-    const auto words = SplitWords(line);
-    return {words.begin(), words.end()};
-}
-
-}  // namespace
 
 LocalizedText LessonRunner::WhyTaskForbids(const sim::Command& command) const {
-    if (command.Is<sim::At>()) return WhyTaskForbids(Unscheduled(command));
-    const Page& page = current_page();
-    const sim::CommandSpec& spec = CommandSpecOf(command);
-    const std::vector<std::string> words = WordsOf(command);
-    const bool in_solution = std::ranges::any_of(page.solution, [&](const sim::Command& step) {
-        return &CommandSpecOf(Unscheduled(step)) == &spec;
-    });
-    auto forbidden_word = std::ranges::find_first_of(words, page.forbidden_words);
-    if (!in_solution && spec.is_outside_model) forbidden_word = words.begin();
-    if (forbidden_word != words.end())
-        return FormatText(_("This task must be solved without “{word}”."),
-                          {{"word", *forbidden_word}});
-    const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
-    if (!page.option_buttons.empty() && is_action && !in_solution && !command.type().is_setting)
-        return _("This task must be solved by changing a setting.");
-    return {};
+    const sim::Command& action = Unscheduled(command);
+    const std::vector<std::string>& allowed = current_page().allowed_keywords;
+    const std::string keyword = CommandSpecOf(action).keyword;
+    if (!ChangesRun(action) || std::ranges::count(allowed, keyword) > 0) return {};
+    return FormatText(_("This task must be solved without “{word}”."), {{"word", keyword}});
 }
 
 void LessonRunner::SetRunning(bool running) {
@@ -1417,40 +1402,24 @@ void LessonRunner::Step(Run run) {
     if (!Is<OpenTask>()) return;
     SetRunning(false);
     run.history.StepEvent();
-    CheckTaskDone(run.history);
+    CheckTask(run.history);
 }
 
-void LessonRunner::CheckTaskDone(const sim::History& history) {
-    if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
+void LessonRunner::CheckTask(const sim::History& history) {
+    OpenTask& task = *As<OpenTask>();
+    Page& page = current_page();
+    for (std::size_t i = 0; i < page.failures.size(); ++i) {
+        if (!task.failure_watches[i].Holds(history.cluster().simulation())) continue;
+        state_ = Feedback{page.failures[i].feedback};
+        return RecordAttempt(std::nullopt, false);
+    }
+    if (!task.goal_watch.Holds(history.cluster().simulation())) return;
     KeepTaskAttempt(history);
-    current_page().solved_cursor = history.cursor();
-    current_page().was_solved = true;
-    current_page().is_finished = true;
+    page.solved_cursor = history.cursor();
+    page.is_finished = true;
     state_ = Waiting{};
     RecordAttempt(std::nullopt, true,
-                  sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position));
-}
-
-void LessonRunner::FailTask(const sim::History& history) {
-    sim::ConditionWatch& watch = As<OpenTask>()->goal_watch;
-    if (watch.Holds(history.cluster().simulation())) return CheckTaskDone(history);
-    LocalizedText reason = WhySettingFails(history.cluster());
-    if (reason.empty()) {
-        reason = FormatText(
-            _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
-            {{"unmet", DescribeUnmetPredicate(*watch.first_unmet_predicate(), history.cluster())}});
-    }
-    state_ = Feedback{std::move(reason)};
-    ShowHint();
-}
-
-LocalizedText LessonRunner::WhySettingFails(const sim::Cluster& cluster) const {
-    if (As<OpenTask>()->time_until_solved) return {};
-    for (const sim::OptionButton& button : current_page().option_buttons) {
-        if (sim::ValueOf(cluster.options(), button.option.name) == button.option)
-            return button.feedback;
-    }
-    return {};
+                  sim::ScriptTo(history, history.cursor(), {}, page.cursor.position));
 }
 
 bool LessonRunner::TaskFailed() const {

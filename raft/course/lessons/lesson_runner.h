@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "raft/course/catalog/answer_record.h"
-#include "raft/course/lessons/advice.h"
 #include "raft/course/lessons/animation_pace.h"
 #include "raft/course/lessons/narration.h"
 #include "raft/protocol/bugs.h"
@@ -78,6 +77,11 @@ class LessonRunner {
     [[nodiscard]] bool IsAtTaskStart(const sim::History& history) const {
         return waits_for_action() && history.position() == current_page().cursor.position;
     }
+    // Returns whether the page is a task, and `history` has left the state that the page describes.
+    [[nodiscard]] bool HasLeftTaskStart(const sim::History& history) const {
+        return !pages_.empty() && current_page().kind == Page::Kind::kTask &&
+               history.position() != current_page().cursor.position;
+    }
     // Returns whether simulating to the next page is taking several frames. Each `Continue` then
     // runs another slice, and `GoBack` cancels.
     [[nodiscard]] bool is_looking_ahead() const { return Is<LookingAhead>(); }
@@ -122,7 +126,8 @@ class LessonRunner {
     // Continues to the next page, or finishes the running animation. At an open question, submits
     // the selection if there is one; otherwise the first call closes voting and the second reveals
     // the answer. On a slide, the first call marks the answer, and the second moves on. At an
-    // unfinished task or a choice of the next step, continues with the author's solution.
+    // unfinished task, plays the author's solution. At a choice of the next step, takes the right
+    // one.
     void Continue(Run run);
     // Returns to the previous page. If an animation, a reply, or a marked answer is pending, undoes
     // that instead.
@@ -137,9 +142,8 @@ class LessonRunner {
     bool AnswerByClick(Run run, const Target& target);
     // Reveals the next hint of the current task.
     void ShowHint();
-    // Plays the author's solution step by step, then restarts the task for the student. At an open
-    // question, reveals the answer.
-    void ShowSolution(Run run);
+    // Reveals the answer to an open question.
+    void RevealAnswer(Run run);
     // Goes back to the question that was just answered correctly, and triggers the scene of
     // `Narration::offered_wrong_answer`. The answer stays as it is.
     void ShowWrongAnswer(Run run);
@@ -178,8 +182,6 @@ class LessonRunner {
     [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
     // Returns the answer that triggered the current scene, without revealing the right answer.
     [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
-    // Where the previous page ended, if the page on screen continues its run; otherwise null.
-    [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
     // Replaces the records by those of an earlier visit.
@@ -231,15 +233,15 @@ class LessonRunner {
         sim::Condition goal{};
         // Where the student has reached the goal. `cursor` remains the start of the task.
         std::optional<sim::HistoryCursor> solved_cursor{};
-        bool was_solved = false;  // Unlike `solved_cursor`, not reset by a retry.
-        std::vector<std::string> forbidden_words{};  // As in `sim::Task`.
-        // The time after which the task can no longer be completed.
-        std::optional<Micros> deadline{};
+        std::vector<sim::TaskFailure> failures{};
+        // These two are as in `sim::Task`, but the keywords include those of the solution.
+        std::vector<std::string> allowed_keywords{};
+        bool opens_playing = false;
         std::vector<bool> tried_choices{};  // Indexed by choice.
         bool voting_closed = false;
-        bool is_finished = false;       // The question or task is finished.
-        bool is_answer_marked = false;  // On a slide, the right choices have been revealed.
-        bool solution_was_shown = false;
+        bool is_finished = false;         // The question or task is finished.
+        bool is_answer_marked = false;    // On a slide, the right choices have been revealed.
+        bool solution_was_shown = false;  // `solved_cursor` is the end of the author's solution.
         Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
         bool is_multi_select = false;
         bool is_step = false;
@@ -279,16 +281,17 @@ class LessonRunner {
     // The student is working on the page's task.
     struct OpenTask {
         sim::ConditionWatch goal_watch;
+        std::vector<sim::ConditionWatch> failure_watches{};  // Indexed as `Page::failures`.
         bool is_running = false;
         // Set if the task will be completed without another action: the simulated time until then.
         std::optional<Micros> time_until_solved{};
-        Micros idle_time = 0;  // Real time since the task began, or since the last action.
-        LocalizedText unmet_goal_text{};
+        LocalizedText setting_feedback{};  // As in `Narration`.
     };
 
     // One command of the author's solution, and the stretch of history that it covers.
     struct ShownStep {
-        sim::Command command{};
+        sim::Command action{};  // The command itself, or else the last action before it.
+        std::vector<Target> targets{};
         sim::HistoryCursor from{};
         sim::HistoryCursor to{};
         Micros display_time = 0;  // Display duration in real time.
@@ -368,8 +371,13 @@ class LessonRunner {
     void ShowAnswer(Run run);
     // Reveals or hides the right choices of a question on a slide, and stays there.
     void MarkAnswer(bool is_marked);
+    // Restarts the task, and begins to play the author's solution. Returns false, at the start of
+    // the task, if the solution fails or is too long to be simulated at once.
+    bool PlaySolution(Run run);
     void AdvanceSolutionPlayback(Run run, Micros elapsed);
-    void EndSolutionPlayback(Run run);  // Also restarts the task.
+    void EndSolutionPlayback(Run run);  // Skips to its end, which completes the task.
+    // Adds the lines of the task that begins at index `line`.
+    void ReadTask(std::size_t line, Page& page) const;
     [[nodiscard]] static Narration::JudgedAnswer JudgedAt(const Page& page);
     // Adds the current question or task, with its choices and hints.
     void AddPromptTo(Narration& narration) const;
@@ -377,9 +385,6 @@ class LessonRunner {
     void AddFeedbackTo(Narration& narration) const;
     // Returns whether a text up to the displayed page marks its cluster's run as `not-raft`.
     [[nodiscard]] bool DepartsFromRaft() const;
-    // Returns the author's explanation of why the offered setting now in effect does not solve the
-    // task; empty if there is none. REQUIRES: the state is `OpenTask`.
-    [[nodiscard]] LocalizedText WhySettingFails(const sim::Cluster& cluster) const;
     // Return whether the page is answered by clicking objects, and whether by more than one.
     [[nodiscard]] static bool AnsweredByClick(const Page& page);
     [[nodiscard]] static bool SelectsSeveral(const Page& page);
@@ -387,14 +392,12 @@ class LessonRunner {
     [[nodiscard]] static bool ChoosesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool HasUnseenFuture() const;
-    // The next four require the state `OpenTask`.
-    // If the task's condition holds, marks it done and records the student's commands.
-    void CheckTaskDone(const sim::History& history);
-    // Simulates a copy of the cluster, to set `OpenTask::time_until_solved`.
+    // The next three require the state `OpenTask`.
+    // Ends the attempt if the task's goal holds, or one of its failures.
+    void CheckTask(const sim::History& history);
+    // Simulates a copy of the cluster, to set `time_until_solved` and `setting_feedback`.
     void ForecastTask(const sim::History& history);
     void AdvanceTask(sim::History& history, Micros real_elapsed);
-    // Stops a task that has missed its deadline, and says which part of the goal is unmet.
-    void FailTask(const sim::History& history);
     // Returns whether the task has failed and its explanation is displayed.
     [[nodiscard]] bool TaskFailed() const;
     // Records an answer for the current page, unless it already has one.

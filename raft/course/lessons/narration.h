@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/base/i18n.h"
@@ -72,12 +73,6 @@ struct Narration {
         LocalizedText missed_part{};
         bool allows_retry = false;  // The question is still open.
     };
-    // The current step of the author's solution, while "show me" plays it.
-    struct SolutionStep {
-        sim::Command command{};
-        float progress = 0;  // Fraction of its display time that has elapsed, 0 to 1.
-    };
-
     // A step that the student performs (`act`). Continuing performs it too.
     struct RequestedAction {
         LocalizedText prompt{};
@@ -109,16 +104,16 @@ struct Narration {
     JudgedAnswer judged_answer{};
     // After a right answer: a wrong one whose scene can still be watched; empty if there is none.
     LocalizedText offered_wrong_answer{};
-    std::optional<SolutionStep> solution_step{};
+    // While the author's solution plays: its latest action. `selected_targets` are its targets.
+    std::optional<sim::Command> solution_step{};
     // The task has failed; `feedback` says why, and continuing restarts it.
     bool task_failed = false;
-    bool task_has_actions = false;   // The student has acted in the open task, and can undo that.
-    bool task_is_untouched = false;  // The open task has had no action, and no time has passed.
-    bool task_is_rewound = false;    // Redo restores the student's latest attempt at it.
-    bool task_was_solved = false;    // The student has reached the goal, perhaps in an earlier try.
-    bool solution_was_shown = false;  // The author's solution to this task has been shown.
-    // What the task still lacks, after some seconds without an action.
-    LocalizedText unmet_goal_text{};
+    bool task_has_actions = false;    // The student has acted in the open task, and can undo that.
+    bool task_is_untouched = false;   // The open task has had no action, and no time has passed.
+    bool task_is_rewound = false;     // Redo restores the student's latest attempt at it.
+    bool solution_was_shown = false;  // The author's solution has completed the task.
+    // Why the offered setting that is in effect does not solve the task; may be empty.
+    LocalizedText setting_feedback{};
     std::optional<RequestedAction> requested_action{};  // Only in state `kWaiting`.
     // Any other action on the cluster begins a side run; see `LessonRunner::LeavePage`.
     bool allows_side_run = false;
@@ -151,6 +146,7 @@ struct Narration {
     bool has_more_hints = false;
     // The author's solution to the task, or the command of `requested_action`.
     std::vector<sim::Command> solution{};
+    std::vector<std::string> allowed_keywords{};  // Of the actions that the task allows.
     // The visible parts of the screen; nullopt for all.
     std::optional<std::vector<sim::ScreenPart>> visible_parts{};
     // The parts that any page of this example shows with the ring. All pages leave room for them.
@@ -198,6 +194,9 @@ struct Narration {
                    : _("The cluster cannot be changed on this page.");
     }
     [[nodiscard]] bool has_left_page() const { return in_side_run && page_count > 0; }
+    [[nodiscard]] bool TaskAllows(std::string_view keyword) const {
+        return std::ranges::count(allowed_keywords, keyword) > 0;
+    }
     [[nodiscard]] bool IsAbout(sim::ScreenPart part) const {
         return std::ranges::count(subjects, part) > 0;
     }

@@ -154,13 +154,4 @@ bool IsDeterminedByTargets(const sim::Command& command) {
                       sim::Partition, sim::Isolate, sim::ChangeMembers>();
 }
 
-LessonOffer OfferInLessons(const sim::Command& command) {
-    if (command.Is<sim::Crash, sim::Restart, sim::Resume, sim::FireTimeout, sim::Cut, sim::Heal,
-                   sim::Drop, sim::Deliver>())
-        return LessonOffer::kAlways;
-    return command.Is<sim::Isolate, sim::ClientCommand, sim::GetValue, sim::Release>()
-               ? LessonOffer::kInOwnRun
-               : LessonOffer::kIfNeeded;
-}
-
 }  // namespace raft::course

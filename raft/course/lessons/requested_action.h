@@ -6,7 +6,6 @@
 // thus do not depend on details such as the value that a menu writes.
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <vector>
 
@@ -32,13 +31,5 @@ namespace raft::course {
 
 // Returns whether `command` is fully specified by its targets, with no other argument.
 [[nodiscard]] bool IsDeterminedByTargets(const sim::Command& command);
-
-// When the menus of a lesson offer a type of command.
-enum class LessonOffer : std::uint8_t {
-    kIfNeeded,  // If the task's solution uses it.
-    kInOwnRun,  // Also where the student may try things out.
-    kAlways,
-};
-[[nodiscard]] LessonOffer OfferInLessons(const sim::Command& command);
 
 }  // namespace raft::course

@@ -3,10 +3,8 @@
 
 #include <algorithm>
 #include <span>
-#include <tuple>
 
 #include "raft/sim/commands/setup_commands.h"
-#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
@@ -55,16 +53,6 @@ bool ExplainedNext(const sim::Script& script, std::size_t line) {
     return false;
 }
 
-std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_line) {
-    std::optional<Micros> deadline;
-    for (std::size_t line = task_line; line > 0 && !StartsNewCluster(script, line); --line) {
-        const auto* const scheduled_command = script.lines[line].command.As<sim::At>();
-        if (scheduled_command != nullptr)
-            deadline = std::max(deadline.value_or(0), scheduled_command->time + 50 * kMillisecond);
-    }
-    return deadline;
-}
-
 std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
     const sim::Show* show = nullptr;
     for (const sim::Script::Line* const kept_line : sim::LinesInForce(script, line)) {
@@ -110,21 +98,6 @@ std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(const sim::Script& 
         line += 1;
     const Narration::Slide slide = SlideAt(script, line);
     return slide.title.empty() || !slide.view_id.empty() ? std::nullopt : PartsAt(script, line);
-}
-
-bool LooksUnrelated(const sim::Script& script, std::size_t previous_line, std::size_t line) {
-    const auto picture_at = [&](std::size_t end) {
-        std::uint32_t server_count = sim::ClusterShape{}.server_count();
-        for (const sim::Script::Line* const kept_line : sim::LinesInForce(script, end)) {
-            if (const auto* const cluster = kept_line->command.As<sim::MakeCluster>())
-                server_count = cluster->initial_membership.server_count();
-        }
-        const auto parts = PartsAt(script, end);
-        return std::tuple(server_count, SlideAt(script, end).view_id,
-                          !parts || std::ranges::count(*parts, sim::ScreenPart::kRing) > 0);
-    };
-    return SlideAt(script, previous_line).title != SlideAt(script, line).title &&
-           picture_at(previous_line) != picture_at(line);
 }
 
 std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line) {

@@ -24,9 +24,6 @@ namespace raft::course {
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
 // explain the question that ends at `line`.
 [[nodiscard]] bool ExplainedNext(const sim::Script& script, std::size_t line);
-// Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
-// cannot be completed after that.
-[[nodiscard]] std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_line);
 // Returns the screen parts of the `show` command that is in force before `line`.
 [[nodiscard]] std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script,
                                                                   std::size_t line);
@@ -41,10 +38,6 @@ namespace raft::course {
 // page is a slide that selects its parts. Otherwise returns nullopt: any part may move.
 [[nodiscard]] std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(
     const sim::Script& script, std::size_t line);
-// Returns whether the slide that ends before `line` has another title than the one that ends before
-// `previous_line`, and another kind of picture or another number of servers.
-[[nodiscard]] bool LooksUnrelated(const sim::Script& script, std::size_t previous_line,
-                                  std::size_t line);
 // Returns the link below the text that ends before `line`.
 [[nodiscard]] std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line);
 // Returns what the `done` before `line` says to the student who has solved its task.

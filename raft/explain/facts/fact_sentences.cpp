@@ -990,7 +990,6 @@ std::string_view LessonAbout(const Fact& fact) {
     if (!fact.is_stale_read()) return {};
     const ReadMode mode = *fact.As<facts::Answered>()->reply->read_mode;
     if (mode == ReadMode::kLease || mode == ReadMode::kFollowerLease) return "lesson-18-leases";
-    if (mode == ReadMode::kValidated || mode == ReadMode::kSnapshot) return "lesson-19-stale-reads";
     return "lesson-17-read-index";
 }
 

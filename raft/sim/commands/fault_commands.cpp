@@ -552,7 +552,6 @@ Status SetDiskFault::Do(Simulation& sim) const {
 constexpr CommandSpec kWipeCommand{
     .keyword = "wipe",
     .category = CommandCategory::kFaults,
-    .is_outside_model = true,
     .description = _("Erases a server's disk."),
     .example = "wipe S2",
     .details =

@@ -19,10 +19,8 @@ static Arguments TextArgument(Struct& command) {
 constexpr ArgumentType<std::vector<ScreenPart>> kScreenPartListArg{
     "PART ...",
     [](TokenReader& reader, std::vector<ScreenPart>& parts) {
-        parts = ReadDistinct<ScreenPart>(reader, [&] {
-            if (reader.TakeWord("futures")) return ScreenPart::kBranches;  // Old alias.
-            return reader.TakeEnum<ScreenPart>(_("a part of the screen"));
-        });
+        parts = ReadDistinct<ScreenPart>(
+            reader, [&] { return reader.TakeEnum<ScreenPart>(_("a part of the screen")); });
     },
     [](const std::vector<ScreenPart>& parts) {
         return Join(parts, " ", [](ScreenPart part) { return NameOf(part); });
@@ -52,10 +50,10 @@ constexpr CommandSpec kSayCommand{
         "question: the text ends with a question, so the picture omits the marks that answer it.\n"
         "invitation: the text asks the reader to experiment, so slides and videos omit it.\n"
         "not-raft: from here on, a note says that this cluster's run is not correct Raft.\n"
-        "about comes last, and names the parts of the picture that the text refers to. With "
-        "commit, a\nquestion hides the commit marks. With clients, a lesson keeps finished "
-        "requests in view.\nExported slides use clients, logs and progress to choose what they "
-        "draw."),
+        "about comes last, and names the parts of the picture that the text refers to. It turns "
+        "on the\nmarks of show for this step. With commit, a question hides the commit marks. "
+        "With clients,\na lesson keeps finished requests in view. Exported slides use clients, "
+        "logs and progress to\nchoose what they draw."),
     .forms = {Form<SayArguments>()},
 };
 
@@ -90,9 +88,11 @@ constexpr CommandSpec kShowCommand{
         _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
           "progress, leases;\nvalues (the state machines), disks (disk against memory) and "
           "sessions (serial numbers),\nwhich also "
-          "work outside lessons;\nbranches (the logs at the end of the first branch, beside the "
-          "current logs);\nwaiting (the trade-off of election timeouts; in a task, its slider sets "
-          "the timeout)."),
+          "work outside lessons;\nwaiting (the trade-off of election timeouts; in a task, its "
+          "slider sets "
+          "the timeout).\nMarks: tally (the replicas that a leader has counted), majorities (of "
+          "a partition's sides),\nlost (lost messages), check (the latest message, and how its "
+          "receiver compared the logs)."),
     .forms = {Form<ShowArguments>()},
 };
 
@@ -290,11 +290,10 @@ constexpr CommandSpec kChoiceCommand{
 // ---- task ----
 
 constexpr ArgumentType<std::vector<std::string>> kWordListArg{
-    "WORD ...",
+    "COMMAND ...",
     [](TokenReader& reader, std::vector<std::string>& words) {
         do {
-            if (reader.PeekWord().empty())
-                return reader.FailExpected(_("a command, an option or a server"));
+            if (reader.PeekWord().empty()) return reader.FailExpected(_("a command"));
             words.emplace_back(reader.PeekWord());
             reader.TakeAnyWord();
         } while (!reader.AtEnd());
@@ -302,8 +301,9 @@ constexpr ArgumentType<std::vector<std::string>> kWordListArg{
     [](const std::vector<std::string>& words) { return Join(words, " "); }};
 
 static Arguments TaskArguments(Task& task) {
-    return {Required(task.text, kLocalizedArg), Required("until", task.goal, kConditionArg),
-            Optional("without", task.forbidden_words, kWordListArg)};
+    return {Required(task.text, kLocalizedArg), OptionalFlag("playing", task.opens_playing),
+            Required("until", task.goal, kConditionArg),
+            Optional("allows", task.allowed_keywords, kWordListArg)};
 }
 
 constexpr CommandSpec kTaskCommand{
@@ -312,8 +312,10 @@ constexpr CommandSpec kTaskCommand{
     .effect = CommandEffect::kNarration,
     .description =
         _("Lets the student act until a condition holds. The lines up to done are the solution."),
-    .example = "task \"Make S5 the leader.\" until leader S5",
-    .details = kConditionDetails,
+    .example = "task \"Make S5 the leader.\" until leader S5 allows crash restart",
+    .details = _("The student may use the commands of the solution, and those after allows. With "
+                 "playing,\nthe clock runs before the first action. Skipping the task plays the "
+                 "solution.\nSee expect for CONDITION."),
     .forms = {Form<TaskArguments>()},
 };
 
@@ -344,6 +346,21 @@ constexpr CommandSpec kHintCommand{
     .description = _("Adds a hint to the preceding task, shown on request."),
     .example = "hint \"Whose time runs out first?\"",
     .forms = {Form<TextArgument<Hint>>()},
+};
+
+// ---- fail ----
+
+static Arguments FailArguments(TaskFailure& failure) {
+    return {Required(failure.condition, kConditionArg),
+            Required("says", failure.feedback, kLocalizedArg)};
+}
+
+constexpr CommandSpec kFailCommand{
+    .keyword = "fail",
+    .category = CommandCategory::kTeaching,
+    .description = _("Ends an attempt at the preceding task when a condition holds, and says why."),
+    .example = "fail S4 voted S1 says \"S4 has spent its vote.\"",
+    .forms = {Form<FailArguments>()},
 };
 
 // ---- offer ----
@@ -385,7 +402,7 @@ constexpr CommandSpec kDoneCommand{
     .effect = CommandEffect::kNarration,
     .description = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
-    .details = _("The text after \"says\" is shown to the student who has solved the task."),
+    .details = _("The text after \"says\" explains the solution, whether it was found or played."),
     .forms = {Form<DoneArguments>()},
 };
 
@@ -430,11 +447,10 @@ constexpr CommandSpec kSceneCommand{
 // ---- Command table entries ----
 
 std::vector<CommandSpec> LessonCommandSpecs() {
-    return {kSayCommand,        kPauseHereCommand,  kShowCommand,   kFocusCommand,
-            kLessonLinkCommand, kAskCommand,        kChoiceCommand, kActCommand,
-            kTaskCommand,       kHintCommand,       kOfferCommand,  kBeCommand,
-            kDoneCommand,       kRenderCommand,     kSceneCommand,  kSlideCommand,
-            kPointCommand,      kSpeakerNoteCommand};
+    return {kSayCommand,   kPauseHereCommand, kShowCommand,  kFocusCommand,      kLessonLinkCommand,
+            kAskCommand,   kChoiceCommand,    kActCommand,   kTaskCommand,       kHintCommand,
+            kFailCommand,  kOfferCommand,     kBeCommand,    kDoneCommand,       kRenderCommand,
+            kSceneCommand, kSlideCommand,     kPointCommand, kSpeakerNoteCommand};
 }
 
 }  // namespace raft::sim

@@ -136,13 +136,14 @@ struct Choice {
     bool operator==(const Choice&) const = default;
 };
 
-// `task "TEXT" until CONDITION [without WORD ...]`: the student controls the cluster until the
-// condition holds. The lines up to `done` are the author's solution.
+// `task "TEXT" [playing] until CONDITION [allows COMMAND ...]`: the student controls the cluster
+// until the condition holds. The lines up to `done` are the author's solution.
 struct Task {
     LocalizedText text{};
     Condition goal{};
-    // The student may not give a command that contains one of these words, such as "put" or "S4".
-    std::vector<std::string> forbidden_words{};
+    // The student may give these commands, such as "put", besides those of the solution.
+    std::vector<std::string> allowed_keywords{};
+    bool opens_playing = false;  // Otherwise the clock waits for the student's first action.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     Status Do(Simulation& sim) const;
@@ -166,6 +167,16 @@ struct Hint {
     bool operator==(const Hint&) const = default;
 };
 
+// `fail CONDITION says "TEXT"`: the current task is lost as soon as the condition holds, even if
+// its goal holds too.
+struct TaskFailure {
+    Condition condition{};
+    LocalizedText feedback{};
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    bool operator==(const TaskFailure&) const = default;
+};
+
 // `offer "TEXT" set NAME VALUE [says "TEXT"]`: a button in the current task that sets one option.
 struct OptionButton {
     LocalizedText text{};
@@ -186,7 +197,7 @@ struct PlayAsServer {
 
 // `done [says "TEXT"]`: ends a `task` or `be` block.
 struct EndOfTask {
-    LocalizedText feedback{};  // For the student who has solved the task; may be empty.
+    LocalizedText feedback{};  // Shown when the goal is reached; may be empty.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const EndOfTask&) const = default;

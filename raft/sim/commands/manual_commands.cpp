@@ -236,7 +236,6 @@ static void RecordForgedCommands(Simulation& sim, const Log& log) {
 constexpr CommandSpec kEditCommand{
     .keyword = "edit",
     .category = CommandCategory::kManualControl,
-    .is_outside_model = true,
     .description = _("Edits the persistent state of a paused or crashed server, and discards its "
                      "volatile state."),
     .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
@@ -414,7 +413,6 @@ bool Inject::operator==(const Inject& other) const {
 constexpr CommandSpec kInjectCommand{
     .keyword = "inject",
     .category = CommandCategory::kManualControl,
-    .is_outside_model = true,
     .description = _("Injects a handwritten message into a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
     .details =

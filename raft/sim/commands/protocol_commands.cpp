@@ -475,7 +475,6 @@ static Arguments FixArguments(SetBug& command) {
 constexpr CommandSpec kInjectBugCommand{
     .keyword = "break",
     .category = CommandCategory::kBugs,
-    .is_outside_model = true,
     .description =
         _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
     .example = "break count-old-terms",

@@ -469,7 +469,6 @@ static Arguments GivenArguments(SetInitialState& command) {
 constexpr CommandSpec kGivenCommand{
     .keyword = "given",
     .category = CommandCategory::kSetUp,
-    .is_outside_model = true,
     .description = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
     .details =

@@ -61,8 +61,6 @@ struct CommandSpec {
     const char* keyword;  // The first word of the line.
     CommandCategory category;
     CommandEffect effect = CommandEffect::kOther;
-    // Raft's guarantees do not cover it, so a task forbids it unless its solution uses it.
-    bool is_outside_model = false;
     bool is_unrestricted = false;  // May be typed and scheduled, whatever its category and kind.
     MsgId description;             // One sentence.
     const char* example;           // In the form in which `Print` writes it.

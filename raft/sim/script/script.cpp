@@ -133,7 +133,7 @@ std::optional<SyntaxError> ValidateLesson(const Script& script,
             return ErrorInLine(line, _("a point needs a title; add a slide line before it"));
         const bool begins_task = line.command.Is<Task, PlayAsServer>();
         const bool ends_task = line.command.Is<EndOfTask>();
-        const bool needs_task = line.command.Is<Hint, OptionButton>();
+        const bool needs_task = line.command.Is<Hint, TaskFailure, OptionButton>();
         if (ends_task && open_task == nullptr) {
             return ErrorInLine(line, _("done has no matching task or be"));
         }

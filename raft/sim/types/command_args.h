@@ -205,8 +205,12 @@ enum class ScreenPart : std::uint8_t {
     kLeases,     // The time left on each lease. Drawn only with `kClients`.
     kCommitted,  // In a figure: the committed prefix, marked once below the logs.
     kLegend,     // A figure's legend. Without it, marks are labeled in place.
-    kBranches,   // All logs twice: at the end of the first branch, and now.
     kWaiting,    // The cost of an election timeout, with a slider for it.
+    // The remaining parts are marks, which explain the picture and could answer a question.
+    kTally,       // The replicas that a leader has counted. Drawn only with `kCommit`.
+    kMajorities,  // Which side of a partition has a majority, and which leader has been replaced.
+    kLost,        // The messages that have just been lost.
+    kCheck,       // The message that has just arrived, and how its receiver has compared the logs.
 };
 
 }  // namespace raft::sim

@@ -79,8 +79,9 @@ constexpr EnumName<ScreenPart> kScreenPartNames[] = {
     {ScreenPart::kProgress, "progress"}, {ScreenPart::kValues, "values"},
     {ScreenPart::kDisks, "disks"},       {ScreenPart::kSessions, "sessions"},
     {ScreenPart::kLeases, "leases"},     {ScreenPart::kCommitted, "committed"},
-    {ScreenPart::kLegend, "legend"},     {ScreenPart::kBranches, "branches"},
-    {ScreenPart::kWaiting, "waiting"},
+    {ScreenPart::kLegend, "legend"},     {ScreenPart::kWaiting, "waiting"},
+    {ScreenPart::kTally, "tally"},       {ScreenPart::kMajorities, "majorities"},
+    {ScreenPart::kLost, "lost"},         {ScreenPart::kCheck, "check"},
 };
 
 constexpr EnumName<MessageSelector::Which> kWhichNames[] = {

@@ -319,24 +319,15 @@ bool IsAnnotatedFigure(const PictureView& view) {
 std::optional<LogComparison> ComparisonInFocus(const PictureView& view) {
     const Event* const focus = view.subject.focused_event;
     const raft::sim::Cluster& cluster = view.cluster;
-    if (focus == nullptr || view.subject.has_question || !cluster.Knows(Knowledge::kInternals) ||
-        !view.KnowsPast() || !focus->server || !cluster.Has(*focus->server) ||
-        IsHidden(view, *focus->server))
+    if (focus == nullptr || !cluster.Knows(Knowledge::kInternals) || !view.KnowsPast() ||
+        !focus->server || !cluster.Has(*focus->server) || IsHidden(view, *focus->server))
         return std::nullopt;
-    const bool is_past = cluster.now() - focus->at > cluster.options().latency.high;
-    if (is_past && !view.style.focuses_past_messages) return std::nullopt;
     const bool hides_checks = !view.style.shows_all_checks;
     const Server& receiver = cluster.server(*focus->server);
     const std::vector<const Event*> events = EventsOfInput(view.past.recent_events, *focus);
     for (const Event* event : events) {
         const auto* const append = raft::sim::NodeEventAs<raft::AppendJudged>(*event);
         if (append != nullptr && !OmitsField(view, raft::sim::RpcField::kPrevLogIndex)) {
-            // A page that points at other servers is about another check.
-            const auto& subjects = view.subject.highlighted_targets.servers;
-            const auto takes_part = [&](raft::NodeId id) {
-                return id == receiver.id() || id == append->leader;
-            };
-            if (!subjects.empty() && std::ranges::none_of(subjects, takes_part)) break;
             auto comparison = ComparisonOf(view, receiver, *append, events);
             // A deletion of entries is shown even if routine checks are hidden.
             if (comparison && comparison->has_deleted) return comparison;
@@ -440,7 +431,7 @@ std::vector<EarlierLog> EarlierLogsOf(const PictureView& view) {
         return logs;
     }
     // A question on the first page may ask what has happened before it.
-    const bool hides_past = view.subject.has_question && !view.subject.past_until;
+    const bool hides_past = view.subject.is_question_open && !view.subject.past_until;
     if (!view.KnowsPast() || IsAnnotatedFigure(view) || hides_past) return logs;
     const auto& events = view.past.recent_events.major_events();
     const Micros horizon = LossHorizon(view);

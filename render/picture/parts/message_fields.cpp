@@ -125,15 +125,6 @@ const raft::sim::InFlightMessage* MessagePointedAt(const PictureView& view) {
     return nullptr;
 }
 
-// Returns whether the page highlights servers or entries, but neither end of `message`.
-bool PageIsAboutOthers(const PictureView& view, const raft::Message& message) {
-    const raft::sim::ScreenTargets& focus = view.subject.highlighted_targets;
-    std::vector<raft::NodeId> servers = focus.servers;
-    for (const auto& entry : focus.entries) servers.push_back(entry.server);
-    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
-           std::ranges::count(servers, message.to) == 0;
-}
-
 }  // namespace
 
 const raft::sim::Event* FocusedMessageEvent(const PictureView& view) {
@@ -143,15 +134,9 @@ const raft::sim::Event* FocusedMessageEvent(const PictureView& view) {
     // A comparison draws other clusters than the one that the focus belongs to.
     if (!view.KnowsPast()) return nullptr;
     if (focus == nullptr || !view.style.shows_focused_message) return nullptr;
-    const auto* const message_event = std::get_if<raft::sim::MessageEvent>(&focus->body);
-    const bool is_past =
-        (message_event != nullptr && message_event->fate == raft::sim::MessageFate::kLost) ||
-        view.cluster.now() - focus->at > view.cluster.options().latency.high;
-    if (is_past && !view.style.focuses_past_messages) return nullptr;
     for (const auto* event = focus; event != nullptr && event->at == focus->at;
          event = view.past.recent_events.Find(event->cause)) {
-        if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
-            return PageIsAboutOthers(view, about->message) ? nullptr : event;
+        if (std::holds_alternative<raft::sim::MessageEvent>(event->body)) return event;
         if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
             std::holds_alternative<raft::sim::CommandEvent>(event->body))
             break;

@@ -76,9 +76,7 @@ class TallyReader {
         : view_(view), node_(node), tallies_(tallies) {}
 
     void Read(const Decisions& decisions) {
-        // A tally could give away the answer to a question about the number of replicas.
-        const bool counts_copies = view_.style.counts_copies && view_.Shows(ScreenPart::kCommit) &&
-                                   !view_.subject.has_question;
+        const bool counts_copies = view_.style.counts_copies && view_.Shows(ScreenPart::kCommit);
         const bool counts_votes = view_.Shows(ScreenPart::kVotes);
         // A restart at the same instant may have reset the server's commitIndex.
         const bool has_committed =

@@ -679,10 +679,7 @@ RingLabel HeadingOf(const PictureView& view, const std::vector<std::size_t>& sid
 
 void AddSideHeadings(const PictureView& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
-    // A lesson without votes or terms has not explained majorities yet.
-    if (!view.style.shows_majorities || view.style.labels_in_place ||
-        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
-        return;
+    if (!view.style.shows_majorities || view.style.labels_in_place) return;
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     const std::set<std::size_t> indexes(sides.begin(), sides.end());
     if (indexes.size() > kSidesMax) return;

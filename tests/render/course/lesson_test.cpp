@@ -194,13 +194,6 @@ TEST_CASE("lesson: a task has a button that shows and toggles playback") {
     CHECK(lesson.ShowsText("Pause (Space)"));
 }
 
-TEST_CASE("lesson: a task has buttons for both sizes of step") {
-    Lesson lesson(State::kTask);
-    CHECK(ClickItem(lesson, kScreen, {"###tell-step"}) == Intents{StepForward{}});
-    CHECK(ClickItem(lesson, kScreen, {"###tell-small-step"}) ==
-          Intents{StepForward{raft::sim::StepSize::kInput}});
-}
-
 TEST_CASE("lesson: the controls of the sandbox are hidden, and terms until they are shown") {
     Lesson lesson(State::kWaiting);
     CHECK(lesson.ShowsText("S1 is the leader."));
@@ -249,17 +242,18 @@ TEST_CASE("lesson: a read of an absent key shows \"none\"") {
     CHECK(lesson.ShowsText("none"));
 }
 
-TEST_CASE("lesson: in a task, a server's context menu is reduced") {
+TEST_CASE("lesson: in a task, a server's menu has only what the task allows") {
     Lesson lesson(State::kTask);
     lesson.ui.picture.menu_target = {raft::course::TargetKind::kServer, 0, 0};
     lesson.ui.picture.menu_position = {300, 60};
+    lesson.app_state.narration.allowed_keywords = {"crash"};
     lesson.Show();
     CHECK(lesson.ShowsText("Crash"));
+    CHECK_FALSE(lesson.ShowsText("Force"));
     CHECK_FALSE(lesson.ShowsText("snapshot"));
     CHECK_FALSE(lesson.ShowsText("learner"));
     CHECK_FALSE(lesson.ShowsText("Slow the disk"));
-    // It does include the commands of the author's solution.
-    lesson.app_state.narration.solution = {raft::sim::SetServerFsync{}};
+    lesson.app_state.narration.allowed_keywords = {"fsync"};
     lesson.Show();
     CHECK(lesson.ShowsText("Slow the disk"));
 }

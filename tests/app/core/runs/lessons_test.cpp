@@ -50,13 +50,15 @@ core::Workspace Told(const std::string& id) {
     return workspace;
 }
 
-// Advances until the animation ends, which must take at most three seconds.
+// Advances until the animation ends. That must take at most three seconds, or twenty for a
+// solution.
 void Settle(core::Workspace& workspace) {
+    const Micros limit = (workspace.run().narration().solution_step ? 20 : 3) * kSecond;
     Micros waited = 0;
     while (workspace.run().narration().state == State::kAnimating) {
         workspace.Advance(kFrame);
         waited += kFrame;
-        REQUIRE(waited < 3 * kSecond + 3 * kFrame);
+        REQUIRE(waited < limit + 3 * kFrame);
     }
     const auto& problem = workspace.run().document().script_problem();
     const std::string sentence = problem ? problem->message.english() : "";
@@ -115,22 +117,55 @@ std::vector<std::vector<Answer>> QuestionsOf(const raft::sim::Script& script) {
     return questions;
 }
 
-// A comment after a task, such as "# other way: crash S1; run 300ms" or "# near miss: crash S2".
+// A comment after a task, such as "# other way: crash S1; run 300ms". After a "# near miss:", the
+// task is still open. After "# lost:", it says why it has failed.
 struct Attempt {
+    enum class Outcome { kSolved, kOpen, kLost };
+
     std::string commands{};
-    bool solves_task = false;
+    Outcome outcome = Outcome::kOpen;
 };
 
 // Returns the attempts at each task of a lesson's script.
 std::vector<std::vector<Attempt>> AttemptsIn(std::string_view text) {
+    using enum Attempt::Outcome;
     std::vector<std::vector<Attempt>> tasks;
     for (const std::string_view line : raft::SplitAt(text, '\n')) {
         if (line.starts_with("task ")) tasks.emplace_back();
-        const bool solves_task = line.starts_with("# other way: ");
-        if (solves_task || line.starts_with("# near miss: "))
-            tasks.back().push_back({std::string(line.substr(line.find(':') + 1)), solves_task});
+        for (const auto& [prefix, outcome] :
+             {std::pair{"# other way: ", kSolved}, {"# near miss: ", kOpen}, {"# lost: ", kLost}}) {
+            if (line.starts_with(prefix))
+                tasks.back().push_back({std::string(line.substr(line.find(':') + 1)), outcome});
+        }
     }
     return tasks;
+}
+
+void GoOnToTask(core::Workspace& workspace) {
+    while (workspace.run().narration().state != State::kTask) {
+        REQUIRE(workspace.run().narration().state != State::kEnded);
+        Want(workspace, Navigation::kNext);
+    }
+}
+
+// Gives the commands of `attempt`, and then waits, since time must not repair a near miss either.
+Attempt::Outcome Try(core::Workspace& workspace, const Attempt& attempt) {
+    const auto is_open = [&] { return workspace.run().narration().state == State::kTask; };
+    for (const std::string_view command : raft::SplitAt(attempt.commands, ';')) {
+        if (!is_open()) break;
+        CAPTURE(command);
+        const auto parsed = raft::sim::ParseScript("cluster 5\n" + std::string(command));
+        CHECK(workspace.run()
+                  .lesson()
+                  .RejectionReason(std::get<raft::sim::Script>(parsed).lines.back().command)
+                  .empty());
+        workspace.Apply(views::RunCommandText{std::string(command)});
+        workspace.FinishWork();
+    }
+    for (int frame = 0; frame < 1800 && is_open(); ++frame) workspace.Advance(kFrame);
+    if (is_open()) return Attempt::Outcome::kOpen;
+    return workspace.run().narration().task_failed ? Attempt::Outcome::kLost
+                                                   : Attempt::Outcome::kSolved;
 }
 
 }  // namespace
@@ -240,17 +275,16 @@ TEST_CASE("lessons: each core lesson has a task, which says more than that it is
     }
 }
 
-TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the student choose a step") {
+TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the student act twice") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
         const core::Workspace workspace = Told(lesson.id);
         const Narration first = workspace.saved_run().narration();
         CHECK(raft::HasSubstring(first.text.english() + first.prompt.english(), "?"));
-        bool has_step = false;
+        int action_count = 0;
         for (const auto& line : workspace.saved_run().script().script.lines) {
-            const auto* const question = line.command.As<raft::sim::Question>();
-            has_step = has_step || (question != nullptr && question->is_step);
+            action_count += line.command.Is<raft::sim::Task, raft::sim::ActionPrompt>() ? 1 : 0;
             // Below the verdict "Correct.", a bare "No." would seem to contradict it.
             CHECK_FALSE(line.text.starts_with("say \"No."));
             CHECK_FALSE(line.text.starts_with("say \"Yes."));
@@ -258,7 +292,7 @@ TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the stude
             if (link != nullptr && link->command_line.starts_with('#'))
                 CHECK(core::FindScenario(link->command_line.substr(1)).has_value());
         }
-        CHECK((has_step || !lesson.is_core));
+        CHECK((action_count >= 2 || !lesson.is_core));
     }
 }
 
@@ -280,8 +314,7 @@ TEST_CASE("lessons: a task that was solved and left by Back is not passed over u
     SUBCASE("Undo") {
         workspace.Apply(views::RunCommandText{"undo"});
     }
-    Want(workspace, Navigation::kNext);
-    REQUIRE(workspace.saved_run().narration().page == 3);
+    while (workspace.saved_run().narration().page < 3) Want(workspace, Navigation::kNext);
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }
 
@@ -315,33 +348,25 @@ TEST_CASE("lessons: an answer of several entries is graded after all are clicked
     CHECK(workspace.saved_run().narration().text.english().starts_with("Two entries conflict"));
 }
 
-TEST_CASE("lessons: each task accepts its other solutions, and refuses its near misses") {
+TEST_CASE("lessons: each task accepts its other solutions, and says when it is lost") {
+    using enum Attempt::Outcome;
     for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
         core::Workspace workspace = Told(lesson.id);
+        std::set<std::string> reasons;
         for (const std::vector<Attempt>& attempts : AttemptsIn(lesson.script_text)) {
-            while (workspace.saved_run().narration().state != State::kTask) {
-                REQUIRE(workspace.saved_run().narration().state != State::kEnded);
-                Want(workspace, Navigation::kNext);
-            }
-            CHECK(std::ranges::any_of(attempts, &Attempt::solves_task));
+            GoOnToTask(workspace);
+            const auto solution_count = std::ranges::count(attempts, kSolved, &Attempt::outcome);
+            CHECK(solution_count > 0);
+            CHECK(solution_count < std::ssize(attempts));
             for (const Attempt& attempt : attempts) {
                 CAPTURE(attempt.commands);
-                for (const std::string_view command : raft::SplitAt(attempt.commands, ';')) {
-                    if (workspace.saved_run().narration().state != State::kTask) break;
-                    workspace.Apply(views::RunCommandText{std::string(command)});
-                    workspace.FinishWork();
-                }
-                // Time must not repair a near miss either.
-                for (int frame = 0;
-                     frame < 1800 && workspace.saved_run().narration().state == State::kTask;
-                     ++frame) {
-                    workspace.Advance(kFrame);
-                }
-                CHECK((workspace.saved_run().narration().state == State::kTaskDone) ==
-                      attempt.solves_task);
+                const Attempt::Outcome outcome = Try(workspace, attempt);
+                CHECK(outcome == attempt.outcome);
+                if (outcome == kLost)
+                    reasons.insert(workspace.run().narration().feedback.english());
                 // The lesson must also be able to go on from there.
-                if (attempt.solves_task) {
+                if (outcome == kSolved) {
                     Want(workspace, Navigation::kNext);
                     Want(workspace, Navigation::kBack);
                 }
@@ -351,6 +376,80 @@ TEST_CASE("lessons: each task accepts its other solutions, and refuses its near 
             Want(workspace, Navigation::kNext);
         }
         GoOnToEnd(workspace);
+        for (const auto& line : workspace.run().script().script.lines) {
+            if (const auto* const failure = line.command.As<raft::sim::TaskFailure>())
+                CHECK_MESSAGE(reasons.contains(failure->feedback.english()), line.text);
+        }
+    }
+}
+
+TEST_CASE("lessons: a skipped task plays its solution, and stops at the explanation") {
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        CAPTURE(lesson.id);
+        core::Workspace workspace = Told(lesson.id);
+        for (std::size_t count = AttemptsIn(lesson.script_text).size(); count > 0; --count) {
+            GoOnToTask(workspace);
+            const Narration task = workspace.run().narration();
+            CAPTURE(task.prompt.english());
+            // The author's own solution must not meet one of the task's failures.
+            std::string commands;
+            for (const raft::sim::Command& command : task.solution) {
+                if (KindOf(command) == raft::sim::CommandKind::kAction ||
+                    KindOf(command) == raft::sim::CommandKind::kTime)
+                    commands += Print(command) + ";";
+            }
+            commands.pop_back();
+            workspace.Apply(PageRequest{Navigation::kNext});
+            CHECK(workspace.run().narration().solution_step.has_value());
+            Settle(workspace);
+            const Narration shown = workspace.run().narration();
+            CHECK(shown.state == State::kTaskDone);
+            CHECK(shown.page == task.page);
+            CHECK_FALSE(shown.text.empty());
+            Want(workspace, Navigation::kRetry);
+            CHECK(Try(workspace, {commands}) == Attempt::Outcome::kSolved);
+        }
+    }
+}
+
+TEST_CASE("lessons: a page that changes an option of the protocol says so") {
+    // The words that a page must contain when an option is turned on. They are empty for the
+    // options that only set the scene. Any other option fails the test until it is listed here.
+    const std::map<std::string, std::string> words = {{"noop", "no-op"},
+                                                      {"prevote", "pre-vote"},
+                                                      {"checkquorum", "reject"},
+                                                      {"client-sessions", "session"},
+                                                      {"client-retry", "retry"},
+                                                      {"fsync", "disk"},
+                                                      {"membership", "one server at a time"},
+                                                      {"latency", ""},
+                                                      {"reorder", ""},
+                                                      {"delivery", ""},
+                                                      {"election-timeout", ""},
+                                                      {"heartbeat", ""},
+                                                      {"clock-drift-bound", ""}};
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        CAPTURE(lesson.id);
+        core::Workspace workspace = Told(lesson.id);
+        raft::sim::ClusterOptions previous;
+        for (; workspace.run().narration().state != State::kEnded;
+             Want(workspace, Navigation::kNext)) {
+            const Narration page = workspace.run().narration();
+            // A task's own buttons name what they change.
+            if (page.state == State::kTaskDone) continue;
+            const raft::sim::ClusterOptions& options = workspace.run().cluster().options();
+            const std::string text = page.text.english() + page.prompt.english();
+            for (const raft::sim::OptionSpec& option : raft::sim::kOptions) {
+                const auto value = ValueOf(options, option.id);
+                if (value == ValueOf(previous, option.id) ||
+                    value == ValueOf(raft::sim::ClusterOptions(), option.id))
+                    continue;
+                CHECK_MESSAGE((words.contains(option.name) &&
+                               raft::HasSubstring(text, words.at(option.name))),
+                              std::string(option.name), ": ", text);
+            }
+            previous = options;
+        }
     }
 }
 
@@ -381,22 +480,6 @@ TEST_CASE("lessons: doing nothing earns no credit in any task") {
     CHECK(task_count > 30);
 }
 
-TEST_CASE("lessons: a task says what blocks the right idea, and succeeds once that is gone") {
-    core::Workspace workspace = Told("lesson-14-persistent-state");
-    while (workspace.run().narration().state != State::kTask) Want(workspace, Navigation::kNext);
-    const auto play = [&](std::initializer_list<const char*> commands) {
-        for (const char* const command : commands) workspace.Apply(views::RunCommandText{command});
-        PlayFor(workspace, 7 * kSecond);
-        return workspace.run().narration();
-    };
-    const std::string status =
-        play({"crash S1", "crash S2", "crash S3", "restart S1", "restart S2", "timeout S1"})
-            .unmet_goal_text.english();
-    CHECK_MESSAGE(raft::HasSubstring(status, "S1's disk is hung"), status);
-    CHECK_MESSAGE(raft::HasSubstring(status, "S2's disk is hung"), status);
-    CHECK(play({"disk S1 ok", "disk S2 ok", "timeout S1"}).state == State::kTaskDone);
-}
-
 TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and keeps the credit") {
     core::Workspace workspace = Told("lesson-03-terms");
     while (workspace.run().narration().state != State::kQuestion)
@@ -404,8 +487,8 @@ TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and kee
     workspace.Apply(views::GiveAnswer{1});
     Settle(workspace);
     const std::string state = StateOf(workspace.run().cluster());
-    for (const auto& [answer, text] : {std::pair{"It becomes a follower", "S1 gets no replies"},
-                                       {"It starts an election", "S1 only sends heartbeats"}}) {
+    for (const auto& [answer, text] :
+         {std::pair{"C1", "S1's messages are lost"}, {"Neither", "S3 still reaches a majority"}}) {
         CHECK(workspace.run().narration().offered_wrong_answer.english() == answer);
         Want(workspace, Navigation::kShowWrongAnswer);
         CHECK(workspace.run().narration().text.english().starts_with(text));
@@ -415,7 +498,7 @@ TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and kee
         CHECK(StateOf(workspace.run().cluster()) == state);
     }
     CHECK(workspace.run().narration().offered_wrong_answer.empty());
-    CHECK(workspace.run().lesson().lesson_runner().answers().at(0).is_correct);
+    CHECK(workspace.run().lesson().lesson_runner().answers().back().is_correct);
 }
 
 TEST_CASE("lessons: the number of pages is known from the first page on") {
@@ -599,31 +682,25 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
 
 TEST_CASE("lessons: first answers and shown solutions are recorded") {
     core::Workspace workspace = Told("lesson-01-leader-election");
-    const auto go_on_to = [&](State state) {
-        while (workspace.saved_run().narration().state != state) Want(workspace, Navigation::kNext);
-    };
-    go_on_to(State::kQuestion);
+    const auto& answered = workspace.saved_run().lesson().lesson_runner().answers();
+    Want(workspace, Navigation::kNext);
     workspace.AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
     Settle(workspace);
-    go_on_to(State::kQuestion);
-    const std::string question = workspace.saved_run().narration().prompt.english();
-    workspace.Apply(views::GiveAnswer{0});
-    Settle(workspace);
-    while (workspace.saved_run().lesson().lesson_runner().answers().size() < 3)
+    Want(workspace, Navigation::kNext);
+    GoOnToTask(workspace);
+    workspace.Apply(views::RunCommandText{"isolate S1"});
+    PlayFor(workspace, 20 * kSecond);
+    CHECK(workspace.saved_run().narration().text.english().ends_with("heartbeats simply stop."));
+    while (!workspace.run().narration().prompt.english().starts_with("We crash S3"))
         Want(workspace, Navigation::kNext);
-    const auto& answered = workspace.saved_run().lesson().lesson_runner().answers();
+    workspace.Apply(views::GiveAnswer{1});
+    REQUIRE(answered.size() == 5);
     CHECK(answered[0].is_correct);
-    CHECK(answered[1].prompt.english() == question);
-    CHECK(answered[1].choice_index == 0);
+    CHECK_FALSE(answered[1].choice_index.has_value());
     CHECK_FALSE(answered[1].is_correct);
-    CHECK_FALSE(answered[2].choice_index.has_value());
-    CHECK_FALSE(answered[2].is_correct);
-    go_on_to(State::kTask);
-    workspace.Apply(views::RunCommandText{"timeout S5"});
-    PlayFor(workspace, 5 * kSecond);
-    CHECK(workspace.saved_run().narration().state == State::kTaskDone);
-    CHECK(answered.back().is_correct);
-    CHECK(workspace.saved_run().narration().text.english().ends_with("leads to an election."));
+    CHECK(answered[2].is_correct);
+    CHECK(answered[4].choice_index == 1);
+    CHECK_FALSE(answered[4].is_correct);
 }
 
 TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterwards") {
@@ -631,7 +708,7 @@ TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterward
     while (workspace.saved_run().narration().state != State::kTask)
         Want(workspace, Navigation::kNext);
     Want(workspace, Navigation::kNext);
-    Want(workspace, Navigation::kBack);
+    Want(workspace, Navigation::kRetry);
     for (const char* command : {"restart S2", "timeout S1"})
         workspace.Apply(views::RunCommandText{command});
     PlayFor(workspace, 10 * kSecond);
@@ -649,8 +726,7 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     workspace.Apply(views::Play{});
     PlayFor(workspace, 60 * kSecond);
     CHECK(workspace.saved_run().narration().task_failed);
-    CHECK(workspace.saved_run().narration().feedback.english().ends_with(
-        "violated linearizability yet."));
+    CHECK(workspace.saved_run().narration().feedback.english().starts_with("S1's lease expired"));
     CHECK(StateOf(workspace.saved_run().cluster()) !=
           before);  // The failed attempt stays on screen.
     Want(workspace, Navigation::kNext);
@@ -680,7 +756,7 @@ TEST_CASE("lessons: each of a task's offered settings solves it, or is explained
                 ended += result.state == State::kTaskDone ? 1 : 0;
                 // The text that explains a wrong setting is the author's.
                 const std::string reason =
-                    (result.task_failed ? result.feedback : result.unmet_goal_text).english();
+                    (result.task_failed ? result.feedback : result.setting_feedback).english();
                 if (result.state != State::kTaskDone)
                     CHECK_MESSAGE(
                         lesson.script_text.find("says \"" + reason + '"') != std::string_view::npos,
@@ -698,7 +774,6 @@ TEST_CASE("lessons: each of a task's offered settings solves it, or is explained
 
 TEST_CASE("lessons: returning from a side run restores the same text") {
     core::Workspace workspace = Told("lesson-01-leader-election");
-    workspace.run().GoToPage(3);
     const std::string before = StateOf(workspace.run().cluster());
     const std::string text = workspace.run().narration().text.english();
     Want(workspace, Navigation::kBeginSideRun);
@@ -737,7 +812,16 @@ TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer"
 }
 
 TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
-    core::Workspace workspace = Told("lesson-09-leader-completeness");
+    // S3 and S4 get S2's vote and S1 never does, since its log is empty.
+    std::string script =
+        "# lesson: X\ncluster 5\nhold timers\nisolate S1\nisolate S3\nisolate S4\n";
+    for (const std::string server : {"S2", "S3", "S4"})
+        script += "given " + server + " term 1 log [1]\n";
+    script += "heal S1 S2\nheal S3 S2\nheal S4 S2\nsay \"Be S2.\"\nbe S2\n";
+    for (const std::string server : {"S3", "S4", "S4", "S1", "S1", "S3"})
+        script += "timeout " + server + "\nrun 50ms\n";
+    core::Workspace workspace(ScriptOf(script + "done\n"));
+    workspace.Narrate();
     // The pages on which each question appears.
     std::map<std::string, std::set<std::size_t>> asked;
     while (workspace.saved_run().narration().state != State::kEnded) {
@@ -756,7 +840,7 @@ TEST_CASE("lessons: the next lesson follows the core path, and the others follow
     CHECK(after("5") == "lesson-06-consistency-check");
     CHECK(after("1b") == "lesson-02-split-votes");
     CHECK(after("14") == "lesson-15-client-sessions");
-    CHECK(after("27") == "your-raft");
+    CHECK(after("23") == "your-raft");
     CHECK(after("yours").empty());
 }
 

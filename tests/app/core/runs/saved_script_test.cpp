@@ -186,7 +186,7 @@ TEST_CASE("saved script: every page of the built-in scripts, with an action, has
         }
     }
     CHECK(side_run_count > 500);
-    CHECK(scene_count > 50);
+    CHECK(scene_count > 40);
 }
 
 TEST_CASE("saved script: a scene, and a side run of it, begin with the run that has led there") {

@@ -136,15 +136,18 @@ Walk WalkThrough(const std::string& id, Way way) {
             workspace.Apply(views::Return{});
         }
         if (way == Way::kScrub) {
-            if (std::exchange(page_number, page.page) != page.page) previous = current;
-            current = workspace.saved_run().history().position();
+            // A solved task replays its solution, and the page after it does too.
+            const bool is_solved = page.state == State::kTaskDone;
+            if (std::exchange(page_number, page.page) != page.page || is_solved) previous = current;
+            if (!is_solved) current = workspace.saved_run().history().position();
             INFO("page ", page.page);
             const bool has_scrubber = ScrubBothWays(workspace, previous);
             // Time has passed in the same run.
             const bool shows_tradeoff =
                 page.visible_parts &&
                 std::ranges::count(*page.visible_parts, raft::sim::ScreenPart::kWaiting) > 0;
-            if (page.previous_page_time && page.previous_page_time < current.at && !shows_tradeoff)
+            if (page.previous_page_time && page.previous_page_time < current.at &&
+                !shows_tradeoff && !workspace.run().playing())
                 CHECK(has_scrubber);
             walk.scrubbed_count += has_scrubber ? 1U : 0U;
         }

@@ -79,7 +79,8 @@ TEST_CASE("staging: a side run releases the timers, and the lesson keeps them he
 
 TEST_CASE("staging: an action in a task leaves the timers held") {
     core::Workspace workspace = Told(
-        "# lesson: 1\ncluster 3\nhold timers\ntask \"Elect S2.\" until leader S2\ntimeout S2\n"
+        "# lesson: 1\ncluster 3\nhold timers\ntask \"Elect S2.\" until leader S2 allows "
+        "crash\ntimeout S2\n"
         "run until leader\ndone\n");
     workspace.Apply(views::RunCommandText{"crash S1"});
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());

@@ -210,7 +210,8 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
         workspace.saved_run().document().SetSpeed(raft::explain::FixedSpeed(0.05));
         const auto first_cluster = workspace.run().document().start();
         for (int i = 0; i < 5; ++i) {
-            PlayFor(workspace, rng.In(1, 500) * kMillisecond);
+            // Not a whole millisecond, at which a script may stand in the middle of an instant.
+            PlayFor(workspace, rng.In(1, 500) * kMillisecond + 20);
             const std::string text = CheckLinkHere(workspace);
             // The clock of each further cluster begins at 0 again.
             if (workspace.run().document().start() != first_cluster) continue;

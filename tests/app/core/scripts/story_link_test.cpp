@@ -31,7 +31,6 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"cannot-replace", kDown},
         {"added-before-removing", kDown},
         {"everywhere-uncommitted", kOlderTerm},
-        {"removed-disturbs", kDisturbs},
         {"deaf-follower", kDisturbs},
         {"deaf-leader", kFollows},
         {"partial-partition", kRefuses},
@@ -40,10 +39,10 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"vote-rejected", kOutside},
         {"slow-disks", kSlow},
         {"done-and-gone", kNoEntry}};
-    // disk-full, large-entry and lost-reply show their cause in the picture, and ask no "why not".
+    // disk-full and large-entry show their cause in the picture, and ask no "why not".
     CHECK(std::ranges::count_if(core::Scenarios(), [](const auto& scenario) {
               return scenario.id.starts_with("symptom-");
-          }) == std::ssize(reasons) + 3);
+          }) == std::ssize(reasons) + 2);
     for (const auto& reason : reasons) {
         const std::string id = "symptom-" + reason.first;
         INFO(id);

@@ -39,7 +39,7 @@ choice "S2" right
 run 30ms
 restart S1
 run 100ms
-task "Make S1 the leader again." until leader S1
+task "Make S1 the leader again." until leader S1 allows crash pause restart isolate
 timeout S1
 run until leader S1
 done
@@ -160,8 +160,7 @@ TEST_CASE("lesson progress: a solved task resumes as solved") {
 TEST_CASE("lesson progress: Redo restores the attempt at a task after any rewind") {
     const std::vector<views::WorkspaceIntent> rewinds{
         PageRequest{Navigation::kBack}, PageRequest{Navigation::kRetry},
-        PageRequest{Navigation::kShowSolution}, views::RunCommandText{"undo"},
-        views::RunCommandText{"back"}};
+        views::RunCommandText{"undo"}, views::RunCommandText{"back"}};
     for (std::size_t i = 0; i < rewinds.size(); ++i) {
         CAPTURE(i);
         Student student;

@@ -189,7 +189,7 @@ TEST_CASE("lecture editing: what cannot be shown is reported with its line") {
     CHECK(Has(hidden.error().english(), "line 4: the script hides all servers"));
 }
 
-TEST_CASE("lecture editing: a titled slide marks only a cluster that resembles the one before") {
+TEST_CASE("lecture editing: a titled slide marks every new cluster") {
     const std::string text =
         "cluster 3\nslide \"A\"\nshow ring\nsay \"\"\n"
         "cluster 3\nslide \"Similar\"\nshow ring\nsay \"\"\n"
@@ -202,7 +202,7 @@ TEST_CASE("lecture editing: a titled slide marks only a cluster that resembles t
         marks.push_back(Has(exports::SvgOf(slide.figure), ">New cluster<"));
         CHECK(slide.layout.picture_box == render::views::kLongCaptionBoxes.figure);
     }
-    CHECK(marks == std::vector{false, true, false, false, true});
+    CHECK(marks == std::vector{false, true, true, true, true});
     CHECK(DeckOf(text, {{1, 1}, {3, 3}}).slides[1].content.example.change == Change::kNewCluster);
 }
 

@@ -137,8 +137,7 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             };
             // The ring widens for a server that did not exist before.
             // In two decks, no single layout has room for the clients' cards of every step.
-            const bool ring_stays = !has("add S") && scenario.id != "lesson-19-stale-reads" &&
-                                    scenario.id != "linearizability";
+            const bool ring_stays = !has("add S") && scenario.id != "linearizability";
             // The cards of the disks name servers too, and push the servers aside.
             if (!has(" disks") && !scenario.id.starts_with("lecture-"))
                 CheckNothingMoves(deck, ring_stays, rows_stay);
@@ -241,7 +240,7 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
 }
 
 TEST_CASE("slides: a question shows its choices, and only the notes have the answer") {
-    const auto slide = DeckOf(Builtin("lesson-03-terms", {{6, 6}})).slides.at(0);
+    const auto slide = DeckOf(Builtin("lesson-03-terms", {{3, 3}})).slides.at(0);
     CHECK(slide.content.caption.back() == "(A) C1  (B) C2  (C) Both  (D) Neither");
     CHECK(std::ranges::count(slide.speaker_notes, "Answer: C2") == 1);
 }

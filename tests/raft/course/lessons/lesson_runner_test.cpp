@@ -64,7 +64,7 @@ constexpr const char* kWhoCanWin =
 constexpr const char* kFewServers =
     "crash S2\ncrash S3\ncrash S4\ncrash S5\nput x 7 to S1\nrun 20ms\n"
     "say \"The write waits.\"\n"
-    "task \"Commit it.\" until answered \"put x 7\" and running at-most 3 without S5\n"
+    "task \"Commit it.\" until answered \"put x 7\" and running at-most 3\n"
     "hint \"Restart.\"\nrestart S2\nrestart S3\nrun until answered\ndone\n";
 
 }  // namespace
@@ -208,30 +208,15 @@ TEST_CASE("lesson runner: a task allows a command that its solution schedules") 
     CHECK(student.lesson_runner.WhyTaskForbids(CommandOf("wipe S2")).empty());
 }
 
-TEST_CASE("lesson runner: the status line says why a goal is unmet, and when to reset") {
-    const auto status = [](const std::string& pages, std::initializer_list<const char*> lines) {
-        Student student(pages);
-        REQUIRE_FALSE(student.Do(lines));
-        student.lesson_runner.SetRunning(false);
-        student.lesson_runner.Advance(student.run(), 6 * kSecond);
-        return student.lesson_runner.CurrentNarration().unmet_goal_text.english();
-    };
-    const auto task = [](const std::string& goal) {
-        return "task \"Do it.\" until " + goal + "\ndone\n";
-    };
-    CHECK(status(task("leaders at-most 0"), {}).starts_with("More servers consider"));
-    CHECK(status(task("leader S3 and log S3 [1]"), {"put x 1", "put y 2", "run 200ms"})
-              .starts_with("S3's log now has more entries"));
-    CHECK(status(task("violation \"Linearizability\""), {"put x 1", "run 200ms"})
-              .starts_with("Every request has finished"));
-    CHECK(status(task("answered by {S2 S3}"), {}).ends_with("by S2 or S3 yet."));
-    CHECK(status("put x 1\nrun 200ms\n" + task("S2 applied 3 and log S2 []"),
-                 {"snapshot S2", "put y 2", "put z 3", "run 200ms"})
-              .starts_with("S2's snapshot was taken too early"));
-    CHECK(status(task("leaders 2 and not answered \"put x 1\""), {"put x 1", "run 200ms"})
-              .ends_with("Reset the task to try again."));
-    CHECK(status(kFewServers, {"restart S2", "restart S3", "restart S4", "run 100ms"})
-              .find("“x=7” was acknowledged, but fewer running servers") != std::string::npos);
+TEST_CASE("lesson runner: a failure ends the attempt, even if the goal holds too") {
+    Student student(
+        "task \"Crash one.\" until running 4\nfail S1 crashed says \"Not the leader.\"\ncrash "
+        "S2\ndone\n");
+    CHECK_FALSE(student.Do({"crash S1"}));
+    CHECK(student.lesson_runner.CurrentNarration().task_failed);
+    CHECK(student.lesson_runner.CurrentNarration().feedback.english() == "Not the leader.");
+    student.Next();
+    CHECK(student.Do({"crash S3"}));
 }
 
 TEST_CASE("lesson runner: an event that was undone does not count towards a goal") {
@@ -255,18 +240,16 @@ TEST_CASE(
     CHECK_FALSE(task("leader for 500ms").Do({"run 300ms", "timeout S2", "run 300ms"}));
 }
 
-TEST_CASE("lesson runner: a task refuses what it excludes, and commands that bypass the protocol") {
-    Student student(kFewServers);
+TEST_CASE("lesson runner: a task allows only the actions that it names or that its solution uses") {
+    Student student("task \"Crash S2.\" until S2 crashed allows restart\ncrash S2\ndone\n");
     const auto forbids = [&](const char* line) {
         return !student.lesson_runner.WhyTaskForbids(CommandOf(line)).empty();
     };
-    CHECK_FALSE(forbids("restart S4"));
-    CHECK(forbids("restart S5"));
-    CHECK(forbids("partition {S1 S5}"));
-    CHECK(forbids("at 1s restart S5"));
-    CHECK(forbids("break small-quorum"));
-    CHECK_FALSE(forbids("fix small-quorum"));
-    CHECK(forbids("given S1 term 9"));
+    for (const char* const line : {"crash S4", "restart S4", "at 1s restart S5", "run 1s"})
+        CHECK_FALSE(forbids(line));
+    for (const char* const line :
+         {"isolate S1", "at 1s put x 1", "break small-quorum", "given S1 term 9"})
+        CHECK(forbids(line));
 }
 
 TEST_CASE(
@@ -278,7 +261,7 @@ TEST_CASE(
     student.Do({"crash S2"});
     for (int frame = 0; frame < 6 * 60; ++frame) {
         student.lesson_runner.Advance(student.run(), kSecond / 60);
-        REQUIRE(student.lesson_runner.CurrentNarration().unmet_goal_text.empty());
+        REQUIRE(student.lesson_runner.CurrentNarration().setting_feedback.empty());
     }
     const Narration done = student.lesson_runner.CurrentNarration();
     CHECK(done.state == State::kTaskDone);

@@ -103,7 +103,7 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
         "C3 asked S1 for the value of x.\n"
         "C3 got a stale read from S1: the value 1, although a newer write was already committed. "
         "S1 answered from its own state, without asking another server. [lesson-17-read-index]\n");
-    CHECK(Tells(kDeposedLeader + "get x from S1 as C3 mode snapshot; run 100ms", "[lesson-19-"));
+    CHECK(Tells(kDeposedLeader + "get x from S1 as C3 mode snapshot; run 100ms", "[lesson-17-"));
     CHECK_FALSE(Tells(kDeposedLeader + "get x from S3 as C3 mode local; run 100ms", "stale"));
     CHECK_FALSE(Tells(kDeposedLeader + "get y from S1 as C3 mode local; run 100ms", "stale"));
     CHECK_FALSE(Tells(kDeposedLeader + "get x from S1 as C3; run 1s", "stale"));

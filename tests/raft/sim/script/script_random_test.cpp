@@ -239,8 +239,9 @@ Command AnyOfLesson(ValueGenerator& draw) {
         }
         case 4:
             return Task{AnyPhrase(draw), draw.AnyCondition(),
-                        std::vector<std::string>(draw.Maybe() ? 2 : 0, "put")};
+                        std::vector<std::string>(draw.Maybe() ? 2 : 0, "put"), draw.Maybe()};
         case 5:
+            if (draw.Maybe()) return TaskFailure{draw.AnyCondition(), AnyPhrase(draw)};
             return Hint{AnyPhrase(draw)};
         case 6:
             return PlayAsServer{draw.Server()};

@@ -464,9 +464,6 @@ TEST_CASE("logs: a comparison is not drawn once it would be false, or give somet
     screen.app_state.narration = {};
     screen.app_state.focused_event = &rejection;
     CHECK(Compared(screen, ""));
-    screen.app_state.narration.highlighted_targets.servers = {raft::NodeId{3}};
-    CHECK_FALSE(Compared(screen, ""));
-    screen.app_state.narration = {};
     screen.Play(kRetry);
     screen.app_state.focused_event = &rejection;
     CHECK_FALSE(Compared(screen, ""));

@@ -791,13 +791,16 @@ TEST_CASE("ring: without the logs, the leader shows the acknowledgements of its 
     CHECK_FALSE(screen.ShowsTextOnStage("entry 1"));
 }
 
-TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
+TEST_CASE("ring: a lesson names a delivered message only if its page asks for that") {
     HeadlessScreen screen;
     screen.app_state.narration.kind = RunKind::kCourseLesson;
     screen.app_state.narration.state = Narration::State::kWaiting;
+    screen.app_state.narration.visible_parts = {{raft::sim::ScreenPart::kRing}};
+    screen.app_state.narration.subjects = {raft::sim::ScreenPart::kCheck};
     Show(screen, "set latency 10ms\nisolate S3\nisolate S4\nisolate S5\ntimeout S1\nrun 25ms\n");
     CHECK(screen.ShowsText("RequestVote reply"));
-    Show(screen, "run 30ms\n");
+    screen.app_state.narration.subjects.clear();
+    Show(screen, "run 1ms\n");
     CHECK_FALSE(screen.ShowsText("RequestVote reply"));
 }
 
