@@ -23,7 +23,8 @@ struct HtmlPageState {
     bool shows_text_view = false;  // To the eye. A screen reader always has it.
     float seconds_since_text_view = 0;
     float seconds_since_events = 0;
-    float scrubber_fraction = 1;  // In the last frame in which it was rewound.
+    std::size_t text_view_page = 0;  // The `Narration::page` that the text view was written for.
+    float scrubber_fraction = 1;     // In the last frame in which it was rewound.
     std::size_t script_id = 0;
     raft::sim::EventId last_announced_event = 0;
     bool was_task = false;
@@ -161,8 +162,10 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     const float fraction = view.app_state.scrubber.fraction;
     const bool is_scrubbed = view.app_state.scrubber.is_rewound &&
                              std::exchange(state.scrubber_fraction, fraction) != fraction;
+    const std::size_t page = view.app_state.narration.page;
+    const bool is_same_page = std::exchange(state.text_view_page, page) == page;
     if (shows_run && (view.app_state.playing || IsAdvancing(view) || is_scrubbed) && !has_input &&
-        state.seconds_since_text_view < kIntervalSeconds) {
+        is_same_page && state.seconds_since_text_view < kIntervalSeconds) {
         view.ui.needs_another_frame = true;
         return;
     }

@@ -345,7 +345,6 @@ TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as w
     Reader reader("lesson-01-leader-election");
     reader.SkipTo("Fool S1 into");
     for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Fool");
-    reader.driver.DrawFrame(raft::sim::kSecond);
     reader.Press("S1: Isolate");
     for (int i = 0; i < 100 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
         reader.driver.DrawFrame(raft::sim::kSecond / 2);

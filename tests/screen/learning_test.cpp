@@ -351,7 +351,7 @@ TEST_CASE("learning: a task can be skipped at once") {
         student.Click("Showsolution");
         CHECK(Student::Sees("Solution: S1 was made to crash"));
         student.Wait(70);
-        CHECK(Student::Sees("That was one solution. (d) S2 voted"));
+        CHECK(Student::Sees("That was one solution. (d) A majority"));
     }
 }
 

@@ -209,24 +209,25 @@ function withEachRenderer(register, title, body) {
 
 const kStartCourse = 'Start the course';
 // Positions on the picture, which has 360 by 280 pixels and begins below the title.
-const kS3 = [226, 255], kS5 = [106, 168];
-// The first row of S3's menu. Rows are taller for a finger.
-const kFirstRow = {mouse: [230, 238], touch: [230, 203]};
+const kS3 = [226, 255], kS1 = [180, 114];
+// The first row of S1's menu. Rows are taller for a finger.
+const kFirstRow = {mouse: [220, 163], touch: [220, 168]};
+const kShowSolution = {clicks: ['Show solution'], keys: ['PageDown']};
 const kSteps = [
   {text: 'This cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
-  {text: 'S3 has the least time left', clicks: ['Trigger S3'], keys: ['3', 't']},
-  {text: 'S3 starts an election'},
-  {text: 'How many of the five', clicks: ['3'], keys: ['3']},
-  {text: 'S3 needs three', clicks: ["S4's reply"], keys: ['2']},
-  {text: 'Three votes are a majority'},
-  {text: 'called a heartbeat'},
-  {text: 'Now crash the leader', clicks: [kS3, kFirstRow], keys: ['3', 'c']},
-  {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
-  {text: 'The heartbeats simply stop'},
-  {text: 'Get another server elected', reminder: 'S2 is still the leader',
-   clicks: [kS5, [170, 250]], keys: ['5', 't']},
-  {text: 'Task complete.'},
+  {text: 'You are the network', ...kShowSolution},
+  {text: 'A vote counts when'},
+  {text: 'Messages now travel', clicks: [kS1, kFirstRow], keys: ['PageDown']},
+  {text: 'S1 heard nothing'},
+  {text: 'Why three votes?', ...kShowSolution},
+  {text: 'S1 and S3 both lead'},
+  {text: 'Whose votes should', clicks: ['Over half of all'], keys: ['2']},
+  {text: 'Raft requires a majority', clicks: ['2'], keys: ['2']},
+  {text: 'Four servers elect a leader'},
+  {text: 'A server that restarts', ...kShowSolution},
+  {text: 'No server is special'},
+  {text: 'is called failover'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
 
@@ -239,12 +240,8 @@ function speedUpClock() {
 for (const device of ['mouse', 'keys', 'touch']) {
   testAll(`lesson 1 to its end by ${device}, each text read aloud once`, async () => {
     await visit(kElectionLesson, {also: speedUpClock});
-    for (const {text, reminder, clicks = ['Continue'], keys = ['Space']} of kSteps) {
+    for (const {text, clicks = ['Continue'], keys = ['Space']} of kSteps) {
       await waitForAnnouncement(text);
-      // The reminder's delay elapses only while frames are drawn.
-      if (reminder) {
-        await waitInPage(reminder, one => (wake(), heard.join().includes(one)), reminder);
-      }
       await waitForFrames();
       const lines = await run(() => heard.splice(0));
       assert.equal(lines.filter(line => line.includes(text)).length, 1, lines.join('\n'));
@@ -334,7 +331,7 @@ testAll('every lesson can be finished by roles and names, and its tasks by named
     window.advance = () => { now += 500; draw(); };
   }});
   const files = readdirSync('assets/scenarios').filter(file => /^(lesson-|your-raft)/.test(file));
-  assert.ok(files.length >= 30);
+  assert.ok(files.length >= 24);
   const failures = [];
   for (const file of files) {
     const solutions = solutionsOf(`assets/scenarios/${file}`);
@@ -476,7 +473,7 @@ if (name === 'chromium') {
     try {
       await resize(844, 340);
       await visit(kLesson, {size: null, still: true});
-      for (const page of [1, 13]) {
+      for (const page of [1, 11]) {
         await open(`${kElectionLesson}&page=${page}`);
         assert.ok(await run(() => [canvas, content.querySelector('.primary')].every(one => {
           const {top, bottom} = one.getBoundingClientRect();
@@ -489,7 +486,7 @@ if (name === 'chromium') {
       assert.ok(await run(() => root.scrollHeight <= 721), 'a presented page');
       await resize(390, 664);
       await open('#lesson-00-why-consensus&page=12');
-      await waitForText('Reset');
+      await waitForText('Show solution');
       assert.ok(await run(() => {
         const [links, back] = ['div', '.back'].map(one => content.querySelector(`.navigation ${one}`).getBoundingClientRect());
         return links.bottom <= back.top;
@@ -522,14 +519,14 @@ if (name === 'chromium') {
     });
     try {
       await resize(1280, 720, 1);
-      await visit(`${kElectionLesson}&page=5`, {size: null});
+      await visit(`${kElectionLesson}&page=7`, {size: null});
       const size = await fontSize();
       await resize(640, 360, 2);
       await waitForFrames();
       assert.equal(await fontSize(), size);
       await resize(320, 256, 1);
       await click('mouse', 'Text view');
-      for (const link of [`${kElectionLesson}&page=5`, `${kElectionLesson}&page=13&lang=zh`]) {
+      for (const link of [`${kElectionLesson}&page=7`, `${kElectionLesson}&page=11&lang=zh`]) {
         await run(one => { call('open_link', one); wake(); }, link);
         await waitForIdle();
         assert.deepEqual(await faultsOfLayout(), []);

@@ -119,10 +119,9 @@ class Document {
     [[nodiscard]] ToldStep StepToTell();
     // The main event of that step, or null. The pointer is valid as that of `FocusedEvent` is.
     [[nodiscard]] const raft::sim::Event* EventOfStep();
-    // Return the cluster before the latest step, and at the earlier `cursor` of this branch, so
-    // that a picture can highlight what has changed since. Null if there is nothing to highlight.
-    // The pointer is valid until the next call. A new result costs a replay, which after
-    // a seek needs `may_replay`.
+    // Returns the cluster before the latest step, so that a picture can highlight what has changed
+    // since. Null if there is nothing to highlight. The pointer is valid until the next call. A new
+    // result costs a replay, which after a seek needs `may_replay`.
     [[nodiscard]] const raft::sim::Cluster* ClusterBeforeStep(bool may_replay);
 
     // ---- Recording changes that were made through `history()` and `runner()` ----

@@ -205,6 +205,27 @@ Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
                      "ones"));
 }
 
+// Returns the step that shows the result of the task of `task_step`, with its explanation. Returns
+// nullopt if there is no task, or no explanation. A titled slide keeps its number, and so gets
+// none.
+std::optional<SlideStep> SolutionOf(const SlideStep& task_step, raft::Language language) {
+    const raft::course::Narration task = task_step.run->narration();
+    if (task.state != raft::course::Narration::State::kTask || !task.slide.title.empty())
+        return std::nullopt;
+    SlideStep step = task_step;
+    step.run = task_step.run->Copy();
+    step.run->lesson()
+        .NextPage();  // The first request begins the solution, and the second ends it.
+    step.run->lesson().NextPage();
+    const raft::course::Narration solved = step.run->narration();
+    if (!solved.solution_was_shown || solved.text.empty()) return std::nullopt;
+    step.first_line = step.end_line;
+    step.previous_event = task_step.run->cluster().last_event();
+    step.text = step.TranslatorFor(language).Say(solved.text);
+    step.example.change = raft::course::Example::Change::kNone;
+    return step;
+}
+
 // Returns nullopt if the script has no such page.
 std::optional<SlideStep> StepOfPage(const core::LoadedScript& script, std::size_t number,
                                     raft::Language language) {
@@ -303,9 +324,9 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 }
 
 // A caption is as many whole sentences of the step's text as fit on two lines, and at least one. An
-// open question, or the text of a summary step or a titled bookmark, is shown in full. A question
-// or task is shown with its choices, and with its introduction if that fits. REQUIRES: the step has
-// no slide title.
+// open question, a solution, or the text of a summary step or a titled bookmark, is shown in full.
+// A question or task is shown with its choices, and with its introduction if that fits. REQUIRES:
+// the step has no slide title.
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
@@ -318,7 +339,7 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
             slide_text.Shorten(text, {.size = kSlideCaptionSize}, kSlideWidth, free_lines));
         free_lines -= std::min(CaptionLines(text, slide_text), free_lines);
     };
-    if (!page.prompt.empty()) {
+    if (!page.prompt.empty() && !page.solution_was_shown) {
         const raft::explain::Translator translator = step.TranslatorFor(language);
         add(translator.Say(page.prompt));
         add(translator.Relabel(ChoicesText(page, language)));
@@ -328,8 +349,9 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
     }
     std::string text;
     for (const std::size_t end : raft::SentenceEnds(step.text)) {
-        if (page.is_open_question || step.summary != nullptr || !step.title.empty() ||
-            text.empty() || CaptionLines(step.text.substr(0, end), slide_text) <= 2)
+        if (page.is_open_question || page.solution_was_shown || step.summary != nullptr ||
+            !step.title.empty() || text.empty() ||
+            CaptionLines(step.text.substr(0, end), slide_text) <= 2)
             text = step.text.substr(0, end);
     }
     add(text);
@@ -1173,6 +1195,8 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
             section.clear();
         }
         section.push_back(std::move(step.value()));
+        if (auto solution = SolutionOf(section.back(), options.language))
+            section.push_back(std::move(*solution));
     }
     const core::LoadedScript& script = plan.part.script;
     if (plan.part.step_ranges.empty() && core::HasSlideTitles(script.script))

@@ -390,7 +390,8 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
     const auto is_beyond_pages = [&] {
         const raft::course::Narration narration = workspace_->saved_run().narration();
         const bool is_leaving_page =
-            narration.state == PageState::kAnimating || narration.state == PageState::kEnded;
+            (narration.state == PageState::kAnimating && !narration.solution_step) ||
+            narration.state == PageState::kEnded;
         // A scenario has no closing page, so its last text was the last image.
         return narration.page + (is_leaving_page ? 1 : 0) > last_page_ ||
                narration.state == PageState::kInactive;
@@ -414,10 +415,14 @@ std::size_t VideoTimeline::NextOfPages(const views::UiState& ui) {
 
 bool VideoTimeline::PlayToPage() {
     core::Run& run = workspace_->run();
-    if (!run.lesson().lesson_runner().animation_end_position()) return false;
+    const auto is_moving = [&] {
+        return run.lesson().lesson_runner().animation_end_position() ||
+               run.narration().solution_step;
+    };
+    if (!is_moving()) return false;
     // The lesson runner sets the pace, as it does in the window.
     run.lesson().Advance(kSecond / fps_);
-    if (run.lesson().lesson_runner().animation_end_position()) return true;
+    if (is_moving()) return true;
     // A scene has no closing page.
     if (run.lesson().is_scene() && run.lesson().lesson_runner().ended()) TurnPage(*workspace_);
     return false;

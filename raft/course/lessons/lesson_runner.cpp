@@ -1197,7 +1197,10 @@ bool LessonRunner::PlaySolution(Run run) {
                 std::clamp((history.now() - step.from.position.at) * kSlowdownWithMessages,
                            kSecond / 2, kAnimationMax);
         } else {
-            continue;
+            // Later lines may depend on such a command, as on a bookmark.
+            has_failed = sim::KindOf(command) != sim::CommandKind::kLesson &&
+                         sim::KindOf(command) != sim::CommandKind::kQuestion;
+            if (!has_failed) continue;
         }
         if (has_failed) break;
         step.to = history.cursor();

@@ -372,7 +372,8 @@ class LessonRunner {
     // Reveals or hides the right choices of a question on a slide, and stays there.
     void MarkAnswer(bool is_marked);
     // Restarts the task, and begins to play the author's solution. Returns false, at the start of
-    // the task, if the solution fails or is too long to be simulated at once.
+    // the task, if the solution fails, is too long to be simulated at once, or has other commands
+    // than actions and waits.
     bool PlaySolution(Run run);
     void AdvanceSolutionPlayback(Run run, Micros elapsed);
     void EndSolutionPlayback(Run run);  // Skips to its end, which completes the task.

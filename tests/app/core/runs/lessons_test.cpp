@@ -275,16 +275,16 @@ TEST_CASE("lessons: each core lesson has a task, which says more than that it is
     }
 }
 
-TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the student act twice") {
+TEST_CASE("lessons: each states a puzzle first, and a core lesson has two tasks") {
     for (const raft::course::Scenario& lesson : Lessons()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
         const core::Workspace workspace = Told(lesson.id);
         const Narration first = workspace.saved_run().narration();
         CHECK(raft::HasSubstring(first.text.english() + first.prompt.english(), "?"));
-        int action_count = 0;
+        int task_count = 0;
         for (const auto& line : workspace.saved_run().script().script.lines) {
-            action_count += line.command.Is<raft::sim::Task, raft::sim::ActionPrompt>() ? 1 : 0;
+            task_count += line.command.Is<raft::sim::Task>() ? 1 : 0;
             // Below the verdict "Correct.", a bare "No." would seem to contradict it.
             CHECK_FALSE(line.text.starts_with("say \"No."));
             CHECK_FALSE(line.text.starts_with("say \"Yes."));
@@ -292,7 +292,10 @@ TEST_CASE("lessons: each states a puzzle first, and a core lesson lets the stude
             if (link != nullptr && link->command_line.starts_with('#'))
                 CHECK(core::FindScenario(link->command_line.substr(1)).has_value());
         }
-        CHECK((action_count >= 2 || !lesson.is_core));
+        // These four tell most of their story by requested actions and questions.
+        const bool is_guided =
+            std::set<std::string>{"0", "6", "8", "14"}.contains(lesson.lesson_number);
+        CHECK((task_count >= 2 || !lesson.is_core || is_guided));
     }
 }
 
@@ -391,6 +394,10 @@ TEST_CASE("lessons: a skipped task plays its solution, and stops at the explanat
             GoOnToTask(workspace);
             const Narration task = workspace.run().narration();
             CAPTURE(task.prompt.english());
+            // What the student can break, the student can repair.
+            CHECK((task.TaskAllows("restart") || !task.TaskAllows("crash")));
+            CHECK((task.TaskAllows("heal") ||
+                   !(task.TaskAllows("isolate") || task.TaskAllows("cut"))));
             // The author's own solution must not meet one of the task's failures.
             std::string commands;
             for (const raft::sim::Command& command : task.solution) {
@@ -410,6 +417,15 @@ TEST_CASE("lessons: a skipped task plays its solution, and stops at the explanat
             CHECK(Try(workspace, {commands}) == Attempt::Outcome::kSolved);
         }
     }
+}
+
+TEST_CASE("lessons: skipping a task does not skip a bookmark in its solution") {
+    core::Workspace workspace(
+        ScriptOf("# lesson: X\ncluster 3\ntask \"Crash S1.\" until S1 crashed\ncrash S1\nbookmark "
+                 "\"down\"\nrun 1ms\ndone\n"
+                 "goto \"down\"\nsay \"Back.\"\n"));
+    workspace.Narrate();
+    GoOnToEnd(workspace);
 }
 
 TEST_CASE("lessons: a page that changes an option of the protocol says so") {

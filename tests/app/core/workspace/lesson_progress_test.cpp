@@ -160,7 +160,8 @@ TEST_CASE("lesson progress: a solved task resumes as solved") {
 TEST_CASE("lesson progress: Redo restores the attempt at a task after any rewind") {
     const std::vector<views::WorkspaceIntent> rewinds{
         PageRequest{Navigation::kBack}, PageRequest{Navigation::kRetry},
-        views::RunCommandText{"undo"}, views::RunCommandText{"back"}};
+        PageRequest{Navigation::kNext}, views::RunCommandText{"undo"},
+        views::RunCommandText{"back"}};
     for (std::size_t i = 0; i < rewinds.size(); ++i) {
         CAPTURE(i);
         Student student;
@@ -169,6 +170,7 @@ TEST_CASE("lesson progress: Redo restores the attempt at a task after any rewind
         const std::string attempt = student.state();
         CHECK_FALSE(student.narration().task_is_rewound);
         student.Apply(rewinds[i]);
+        if (student.narration().solution_step) student.Apply(PageRequest{Navigation::kRetry});
 
         student.ReadOn(State::kTask);
         CHECK(student.narration().task_is_rewound);

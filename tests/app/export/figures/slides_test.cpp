@@ -239,6 +239,12 @@ TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") 
     CHECK(Has(deck.slides[1].speaker_notes.back(), "S1 is the leader of term 1"));
 }
 
+TEST_CASE("slides: a lesson's task is followed by its result and explanation") {
+    const auto slides = DeckOf(Builtin("lesson-10-figure-8", {{3, 3}})).slides;
+    REQUIRE(slides.size() == 2);
+    CHECK(slides[1].content.caption.at(0).starts_with("(d) A majority"));
+}
+
 TEST_CASE("slides: a question shows its choices, and only the notes have the answer") {
     const auto slide = DeckOf(Builtin("lesson-03-terms", {{3, 3}})).slides.at(0);
     CHECK(slide.content.caption.back() == "(A) C1  (B) C2  (C) Both  (D) Neither");
