@@ -197,13 +197,11 @@ class PageWriter {
         } else if (narration_.state == State::kEnded && !narration_.is_scene) {
             AddVerdict(texts);
             AddClosingTexts(texts);
+        } else if (narration_.state == State::kTaskDone) {
+            AddSolvedTaskTexts(texts);
         } else {
             AddVerdict(texts);
-            if (narration_.state == State::kTaskDone) {
-                AddSolvedTaskTexts(texts);
-            } else {
-                AddPageTexts(texts);
-            }
+            AddPageTexts(texts);
         }
         return texts;
     }

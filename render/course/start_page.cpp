@@ -203,7 +203,7 @@ struct FeaturedScenario {
 
 constexpr FeaturedScenario kFeaturedScenarios[] = {
     {"first-election", 2},    {"leader-crash", 5},       {"split-vote", 2},
-    {"replication", 2, true}, {"minority-partition", 3}, {"log-repair-naive", 2, true},
+    {"replication", 4, true}, {"minority-partition", 3}, {"log-repair-naive", 2, true},
     {"figure-8", 4, true},    {"stale-read", 6},         {"leader-lease", 4},
     {"snapshot", 5, true},    {"joint-consensus", 3},    {"symptom-partial-partition", 2}};
 
@@ -237,7 +237,8 @@ std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& s
                             raft::sim::ScreenPart::kTimers})
         small_view.style.parts |= 1U << static_cast<unsigned>(part);
     small_view.style.shows_link_notes = small_view.style.shows_modes = false;
-    small_view.style.counts_omitted_labels = false;
+    small_view.style.counts_omitted_labels = small_view.style.shows_majorities = false;
+    small_view.style.names_messages = false;
     small_view.style.prefers_large_discs = true;
     ImguiCanvas metrics = WindowCanvas(view);
     const auto picture = std::make_shared<DisplayList>(metrics);

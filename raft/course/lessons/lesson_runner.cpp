@@ -616,7 +616,14 @@ void LessonRunner::FollowVerdict(Run run, const std::string& scene_name, Localiz
 
 void LessonRunner::GoBack(Run run) {
     if (!active() || pages_.empty()) return;
-    if (Is<SolutionPlayback>() || TaskFailed()) return RestartTask(run);
+    // Restarting a task discards the later pages, which must not cost the student's own solutions.
+    const auto has_own_solution = [](const Page& page) {
+        return page.solved_cursor && !page.solution_was_shown;
+    };
+    const bool takes_solution_back =
+        Is<Waiting>() && current_page().solution_was_shown &&
+        std::ranges::none_of(std::span(pages_).subspan(page_index_), has_own_solution);
+    if (Is<SolutionPlayback>() || TaskFailed() || takes_solution_back) return RestartTask(run);
     const bool stays_on_page = Is<LookingAhead, Animation, Feedback>();
     if (!stays_on_page && current_page().is_answer_marked) return MarkAnswer(false);
     if (!stays_on_page && page_index_ == 0) return;
@@ -963,7 +970,8 @@ void LessonRunner::AddPromptTo(Narration& narration) const {
         narration.choices.push_back(
             {.text = choice.text,
              .detail = i < page.choice_details.size() ? page.choice_details[i] : LocalizedText(),
-             .was_chosen = page.tried_choices[i] && !is_chosen_rule,
+             .was_chosen = page.tried_choices[i] && !is_chosen_rule &&
+                           choice.verdict != sim::Choice::Verdict::kRight,
              .is_correct = page.is_finished && choice.verdict == sim::Choice::Verdict::kRight,
              .is_selected =
                  is_chosen_rule || (i < selected_choices_.size() && selected_choices_[i])});
@@ -1066,7 +1074,8 @@ Narration LessonRunner::CurrentNarration() const {
     narration.example = CurrentExample();
     if (!ended()) narration.slide = SlideAt(script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
-    narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked;
+    narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked ||
+                            page.solution_was_shown;
     if (const auto* const left = As<LeftPage>()) {
         AdaptNarrationToSideRun(narration, left->start.at);
         return narration;
@@ -1226,6 +1235,10 @@ void LessonRunner::AdvanceSolutionPlayback(Run run, Micros elapsed) {
         if (length > 0)
             run.history.RunUntil(step.from.position.at +
                                  length * playback.elapsed / step.display_time);
+        // An action's target is marked first, and then its effect is shown.
+        if (length == 0 && 3 * playback.elapsed > step.display_time &&
+            run.history.position() != step.to.position)
+            run.history.Go(step.to);
         return;
     }
     if (playback.steps.size() == 1) return EndSolutionPlayback(run);

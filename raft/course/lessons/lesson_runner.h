@@ -129,8 +129,8 @@ class LessonRunner {
     // unfinished task, plays the author's solution. At a choice of the next step, takes the right
     // one.
     void Continue(Run run);
-    // Returns to the previous page. If an animation, a reply, or a marked answer is pending, undoes
-    // that instead.
+    // Returns to the previous page. If an animation, a reply, a marked answer or a played solution
+    // is pending, undoes that instead.
     void GoBack(Run run);
     // Jumps to the page `number` (from 1; any higher one is the closing page). Returns false if the
     // student has not reached it yet.

@@ -413,7 +413,8 @@ TEST_CASE("lessons: a skipped task plays its solution, and stops at the explanat
             CHECK(shown.state == State::kTaskDone);
             CHECK(shown.page == task.page);
             CHECK_FALSE(shown.text.empty());
-            Want(workspace, Navigation::kRetry);
+            Want(workspace, Navigation::kBack);
+            CHECK(workspace.run().narration().text == task.text);
             CHECK(Try(workspace, {commands}) == Attempt::Outcome::kSolved);
         }
     }
