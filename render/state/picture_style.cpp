@@ -17,6 +17,8 @@ using raft::sim::ScreenPart;
 
 // Lessons hide the parts that they have not introduced, and the cluster may not know a part. Cards
 // for state machines, disks and sessions are drawn only if the script or the user asks for them.
+// A page can also ask for a mark with `about`. Marks that it has not asked for could answer its
+// question.
 bool HasPart(const View& view, ScreenPart part) {
     using enum ScreenPart;
     if (view.figure_panel != nullptr &&

@@ -206,16 +206,15 @@ Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
 }
 
 // Returns the step that shows the result of the task of `task_step`, with its explanation. Returns
-// nullopt if there is no task, or no explanation. A titled slide keeps its number, and so gets
-// none.
+// nullopt if there is no task, or no explanation. Titled slides keep their numbers, so get none.
 std::optional<SlideStep> SolutionOf(const SlideStep& task_step, raft::Language language) {
     const raft::course::Narration task = task_step.run->narration();
     if (task.state != raft::course::Narration::State::kTask || !task.slide.title.empty())
         return std::nullopt;
     SlideStep step = task_step;
     step.run = task_step.run->Copy();
-    step.run->lesson()
-        .NextPage();  // The first request begins the solution, and the second ends it.
+    // The first request begins the solution, and the second ends it.
+    step.run->lesson().NextPage();
     step.run->lesson().NextPage();
     const raft::course::Narration solved = step.run->narration();
     if (!solved.solution_was_shown || solved.text.empty()) return std::nullopt;
