@@ -10,6 +10,7 @@
 #include "raft/course/lessons/requested_action.h"
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"

@@ -602,8 +602,8 @@ TEST_CASE("learning: a page has only the marks that its script asks for") {
     for (const auto& requested : texts) {
         Student student(script(" about " + requested.first));
         student.Wait(kGlideTenths);
-        for (const auto& [mark, text] : texts)
-            CHECK_MESSAGE(Student::Sees(text) == (mark == requested.first), mark);
+        for (const auto& mark : texts)
+            CHECK_MESSAGE(Student::Sees(mark.second) == (mark == requested), mark.first);
     }
 }
 
