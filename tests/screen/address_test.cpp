@@ -68,7 +68,11 @@ TEST_CASE("address: each page has one, which leads back to it in any order") {
         std::vector<std::pair<std::string, std::string>> pages;  // The address and the text.
         const auto page = [&] {
             const raft::course::Narration narration = tab.workspace.saved_run().narration();
-            return std::pair(tab.Address(), narration.text.english() + narration.prompt.english());
+            // A task's text is its explanation once the solution has been played.
+            const bool is_task =
+                narration.state == State::kTask || narration.state == State::kTaskDone;
+            return std::pair(tab.Address(), (is_task ? "" : narration.text.english()) +
+                                                narration.prompt.english());
         };
         for (; tab.workspace.saved_run().narration().page <
                tab.workspace.saved_run().narration().page_count;
