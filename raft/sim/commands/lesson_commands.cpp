@@ -89,8 +89,8 @@ constexpr CommandSpec kShowCommand{
           "progress, leases;\nvalues (the state machines), disks (disk against memory) and "
           "sessions (serial numbers),\nwhich also "
           "work outside lessons;\nwaiting (the trade-off of election timeouts; in a task, its "
-          "slider sets "
-          "the timeout).\nMarks: tally (the replicas that a leader has counted), majorities (of "
+          "slider sets the timeout).\nMarks: tally (the replicas that a leader has counted), "
+          "majorities (of "
           "a partition's sides),\nlost (lost messages), check (the latest message, and how its "
           "receiver compared the logs)."),
     .forms = {Form<ShowArguments>()},
@@ -315,7 +315,7 @@ constexpr CommandSpec kTaskCommand{
     .example = "task \"Make S5 the leader.\" until leader S5 allows crash restart",
     .details = _("The student may use the commands of the solution, and those after allows. With "
                  "playing,\nthe clock runs before the first action. Skipping the task plays the "
-                 "solution.\nSee expect for CONDITION."),
+                 "solution.\nSee run for CONDITION."),
     .forms = {Form<TaskArguments>()},
 };
 
