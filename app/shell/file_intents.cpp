@@ -222,7 +222,8 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     if (ui.export_progress)
         reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
     const core::AutosaveId at_risk = workspace.autosaves().NewestRunAtRisk();
-    if (!workspace.save_error().empty() && (at_risk != 0 || !ui.progress.attempts.empty())) {
+    if (!workspace.save_error().empty() &&
+        (at_risk != 0 || !ui.progress.results.empty() || !ui.progress.places.empty())) {
         question.run_to_save = at_risk;
         reasons.push_back(
             raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),

@@ -57,7 +57,6 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
         ui.why_event_id.reset();
         ui.Close(views::Dialog::kBrowse);
     }
-    ui.recorded_answer_count = run.lesson().lesson_runner().answers().size();
     ui.script_view_state = {};
     ui.dialog_states.erase(views::Dialog::kAllSlides);  // It stays open during a reload.
     ui.Close(views::Dialog::kDefinition);

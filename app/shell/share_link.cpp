@@ -85,11 +85,6 @@ void ShareLink(const Workspace& workspace, LinkMedium medium, views::UiState& ui
     if (!HasLessonLayout(run.script().kind) && !is_experiment)
         link.main_view = ui.settings.stage_view;
     if (is_experiment) return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
-    // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.
-    if (RecordsAnswers(run.script().kind) && !link.embedded_script.empty()) {
-        return DeliverLink({.embedded_script = link.embedded_script, .page = link.page}, medium, ui,
-                           _("Copied a link that contains the script, with its questions."));
-    }
     DeliverLink(link, medium, ui,
                 raft::FormatText(_("Copied a link that opens this run, paused at {time}."),
                                  {{"time", raft::explain::TimeText(run.cluster().now())}}));

@@ -485,7 +485,7 @@ function updateAddress() {
   const isNewPlace = shownAddress !== null && address !== shownAddress &&
       ((hasLayout('lesson') && !program._has_origin()) || scriptOf(address) !== scriptOf(shownAddress));
   // Back can close something only if there is an earlier entry on this page.
-  const canClose = program._has_overlay() || (program._has_origin() && !address.match(/open=(rules|exam)/));
+  const canClose = program._has_overlay() || (program._has_origin() && !address.match(/open=(rules|exam|learned)/));
   if (isNewPlace || (entryIndex === 0 && canClose && navigator.userActivation?.hasBeenActive !== false)) {
     writeEntry('pushState', entryIndex + 1, isNewPlace ? address : location.hash);
   } else if (history.state?.isOwn ? address !== shownAddress : !program._is_as_linked()) {

@@ -9,6 +9,7 @@ raftarium_library(raft_course
     lessons/animation_pace.cpp
     lessons/choices.cpp
     lessons/example.cpp
+    lessons/lesson_excerpt.cpp
     lessons/lesson_runner.cpp
     lessons/page_track.cpp
     lessons/requested_action.cpp
@@ -18,11 +19,11 @@ raftarium_library(raft_course
     practice/crash_exercises.cpp
     practice/election_exercises.cpp
     practice/exam.cpp
-    practice/exercise_scheduler.cpp
     practice/log_exercises.cpp
     practice/practice.cpp
     practice/question_writer.cpp
     practice/quiz.cpp
+    practice/review.cpp
     practice/rule_exercises.cpp
     practice/script_draft.cpp)
 target_link_libraries(raft_course PUBLIC raft_verify)

@@ -46,6 +46,16 @@ void PickChoice(const View& view, std::size_t choice_index) {
     view.Do(*choice.option_command);
 }
 
+raft::course::ReviewPosition PositionInReview(const View& view) {
+    return raft::course::PositionInReview(view.ui.progress, view.app_state.script_path_or_id);
+}
+
+// Returns the lesson or exercise that follows the open one, or "" if there is none.
+static std::string NextScriptId(const View& view) {
+    const raft::course::ReviewPosition review = PositionInReview(view);
+    return review.number > 0 ? review.next_id : view.app_state.narration.next_lesson_id;
+}
+
 void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
     if (view.InLessonOrSlide())
@@ -63,11 +73,19 @@ void AdvanceNarration(const View& view) {
         // A bare view shows one lesson only.
     } else if (narration.chosen_bugs) {
         view.PostIntent(ShowRules{*narration.chosen_bugs});
-    } else if (narration.next_lesson_id.empty()) {
-        view.Open(Screen::kStart);
+    } else if (const std::string next_id = NextScriptId(view); !next_id.empty()) {
+        view.PostIntent(OpenScenario{next_id});
     } else {
-        view.PostIntent(OpenScenario{narration.next_lesson_id});
+        view.Open(Screen::kStart);
     }
+}
+
+OpenScenario LessonOfExercise(const View& view, std::string_view exercise_id,
+                              const std::string& lesson_number) {
+    const auto& scenarios = view.app_state.scenarios;
+    const auto [lesson, page] = raft::course::PageOfExercise(scenarios, exercise_id);
+    if (page == nullptr) return {.path = lesson_number, .is_on_top = true};
+    return {.path = lesson->id, .script_line = page->line_number, .is_on_top = true};
 }
 
 void ReturnToOrigin(const View& view) {

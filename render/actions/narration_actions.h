@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/course/practice/review.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -28,5 +29,12 @@ struct LectureOrigin {
 // Ends Present mode. A lecture that was opened from a screen returns there, and can be resumed.
 // Anything else leads to `usual_screen`.
 void LeavePresentMode(const View& view, Screen usual_screen = Screen::kRun);
+
+// Returns where the open exercise stands in the student's review.
+[[nodiscard]] raft::course::ReviewPosition PositionInReview(const View& view);
+// Returns the request that opens the page on an exercise's rule. If no page is marked for its kind,
+// it opens the lesson with `lesson_number`.
+[[nodiscard]] OpenScenario LessonOfExercise(const View& view, std::string_view exercise_id,
+                                            const std::string& lesson_number);
 
 }  // namespace render::views

@@ -55,13 +55,10 @@ void DrawStartPage(const View& view, const Rect& area);
 // Clears the start page's search, unless the user has opened a result and can return to it.
 void ForgetStartPageSearch(const View& view);
 void DrawMockExamScreen(const View& view, const Rect& area);
+void DrawTakeawaysScreen(const View& view, const Rect& area);
 void DrawScenariosScreen(const View& view, const Rect& area);
 
 // Draws the dialog that lists recent work.
 void DrawRecentWork(const View& view, Vec2 screen);
-
-// Returns the numbers of the lessons that the mock exam covers: the core lessons, and those that
-// the student has finished. If an exam has been begun, they are those of that time.
-[[nodiscard]] std::vector<std::string> MockExamLessons(const View& view);
 
 }  // namespace render::views

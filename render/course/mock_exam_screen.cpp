@@ -40,6 +40,21 @@ std::uint64_t HashOfQuestion(const Question& question) {
     return hash;
 }
 
+// Returns the numbers of the lessons that the exam covers: the core lessons, and those that the
+// student has finished. If an exam has been begun, they are those of that time.
+std::vector<std::string> MockExamLessons(const View& view) {
+    const raft::course::StudentProgress& progress = view.ui.progress;
+    std::vector<std::string> numbers = progress.exam.lesson_numbers;
+    if (progress.exam.time != 0 && numbers.empty()) return numbers;  // It covers all lessons.
+    const bool is_new = numbers.empty();
+    for (const Scenario& lesson : view.app_state.scenarios) {
+        const bool is_added =
+            lesson.is_core || (is_new && progress.completed_ids.contains(lesson.id));
+        if (lesson.InCourse() && is_added) numbers.push_back(lesson.lesson_number);
+    }
+    return numbers;
+}
+
 void StartNewExam(const View& view) {
     UiState& ui = view.ui;
     ui.progress.exam = {};
@@ -89,12 +104,9 @@ void SubmitExam(UiState& ui) {
     exam.page_index = exam.questions.size();
     ui.progress.exam.score = exam.Score();
     ui.progress.Tick();
-    // The answers count toward their topics, and mixed practice then favors the weak ones.
     for (std::size_t i = 0; i < exam.questions.size(); ++i) {
-        if (!exam.IsAnswered(i)) continue;
-        ui.progress.Record(std::string(kPracticePrefix) + exam.questions[i].topic,
-                           HashOfQuestion(exam.questions[i]) ^ exam.seed,
-                           {.is_correct = exam.IsRight(i)}, exam.questions[i].lesson_number);
+        if (exam.IsAnswered(i))
+            ui.progress.RecordAnswer(exam.questions[i].scenario_id, exam.IsRight(i), ui.today);
     }
 }
 
@@ -156,12 +168,11 @@ void DescribeChoices(Form& form, const MockExam& exam) {
     }
     form.EndGroup();
     if (exam.is_submitted || !ui.settings.uses_single_key_shortcuts || ui.is_touch_input) return;
-    // Beside a choice, its digit would look like a part of the answer.
-    std::vector<int> digits = DigitsOfChoices(question);
-    std::erase(digits, kNoDigit);
-    const std::string keys = raft::Join(digits, ", ", [](int key) { return std::to_string(key); });
-    form.Paragraph(raft::FormatText(_("Keys for these choices: {keys}"), {{"keys", keys}}),
-                   {.ink = Ink::kMuted});
+    // Beside a choice or in a list, the digits would look like an answer.
+    const bool is_named = question.choices.front().text.english().ends_with(
+        std::to_string(DigitsOfChoices(question).front()));
+    form.Note(is_named ? _("To select a choice, press its digit.")
+                       : _("To select the first choice, press 1, and so on."));
 }
 
 // Says how the given answer differs from the right one, so that the student knows which part of the
@@ -199,17 +210,13 @@ void DescribeExplanation(Form& form, const Question& question) {
 
 // Adds links to the lesson and to the exercises on the question's topic.
 void DescribeTopicLinks(Form& form, const Question& question) {
-    const auto open = [&](const std::string& id) {
-        form.view.PostIntent(OpenScenario{.path = id, .is_on_top = true});
-    };
+    const View& view = form.view;
     const std::string& number = question.lesson_number;
-    const auto& scenarios = form.view.app_state.scenarios;
-    const auto lesson = std::ranges::find(scenarios, number, &Scenario::lesson_number);
-    if (form.Button(raft::FormatText(_("Open lesson {n}"), {{"n", number}}), {.is_link = true}) &&
-        lesson != scenarios.end())
-        open(lesson->id);
+    if (form.Button(raft::FormatText(_("Open lesson {n}"), {{"n", number}}), {.is_link = true}))
+        view.PostIntent(LessonOfExercise(view, question.scenario_id, number));
     if (form.Button(_("Practice"), {.is_link = true}))
-        open(std::string(kPracticePrefix) + question.topic);
+        view.PostIntent(
+            OpenScenario{.path = std::string(kPracticePrefix) + question.topic, .is_on_top = true});
 }
 
 void DescribeQuestion(Form& form, const MockExam& exam) {
@@ -355,19 +362,6 @@ void HandleExamKeys(UiState& ui) {
 }
 
 }  // namespace
-
-std::vector<std::string> MockExamLessons(const View& view) {
-    const raft::course::StudentProgress& progress = view.ui.progress;
-    std::vector<std::string> numbers = progress.exam.lesson_numbers;
-    if (progress.exam.time != 0 && numbers.empty()) return numbers;  // It covers all lessons.
-    const bool is_new = numbers.empty();
-    for (const Scenario& lesson : view.app_state.scenarios) {
-        const bool is_added =
-            lesson.is_core || (is_new && progress.completed_ids.contains(lesson.id));
-        if (lesson.InCourse() && is_added) numbers.push_back(lesson.lesson_number);
-    }
-    return numbers;
-}
 
 void DrawMockExamScreen(const View& view, const Rect& area) {
     FollowSavedExam(view);

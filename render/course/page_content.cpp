@@ -50,17 +50,6 @@ void FollowCommandLink(const View& view, const std::string& command) {
     RunTypedLine(view, command);
 }
 
-// Returns the student's score in a lesson; empty if there is none.
-raft::LocalizedText ResultText(const View& view) {
-    Narration::Result result = view.app_state.narration.score;
-    if (result.attempt_count == 0) return {};
-    // As in the list of lessons, an answer from an earlier visit remains the first attempt.
-    const raft::course::Tally tally = view.ui.progress.TallyOf(view.app_state.script_path_or_id);
-    if (tally.attempt_count == result.attempt_count) result.right_count = tally.right_count;
-    return raft::FormatText(_("Right at the first attempt: {right} of {all} graded"),
-                            {{"right", result.right_count}, {"all", result.attempt_count}});
-}
-
 bool IsLastCoreLesson(const View& view) {
     const auto& scenarios = view.app_state.scenarios;
     const auto last =
@@ -206,18 +195,19 @@ class PageWriter {
         return texts;
     }
 
-    // After a missed exercise, adds a link to the lesson that teaches its rule.
+    // After a missed exercise, adds a link to the page that teaches its rule.
     void AddLinkToLesson(std::vector<PageText>& texts) const {
         const auto& scenarios = view_.app_state.scenarios;
         const auto lesson =
             std::ranges::find(scenarios, narration_.taught_in_lesson, &Scenario::lesson_number);
-        if (narration_.taught_in_lesson.empty() || lesson == scenarios.end() ||
-            narration_.score.right_count > 0)
+        const std::string& id = view_.app_state.script_path_or_id;
+        const auto* const result = view_.ui.progress.ResultOf(id);
+        if (!IsExercise() || lesson == scenarios.end() || result == nullptr || result->is_correct)
             return;
         AddLink(texts,
                 raft::FormatText(_("Lesson {n}: {title}"),
                                  {{"n", lesson->lesson_number}, {"title", lesson->title}}),
-                Posting(OpenScenario{.path = lesson->id, .is_on_top = true}), false);
+                Posting(LessonOfExercise(view_, id, lesson->lesson_number)), false);
     }
 
     void AddClosingTexts(std::vector<PageText>& texts) const {
@@ -244,7 +234,6 @@ class PageWriter {
                 theme_.text, kMinorFontScale, FontKind::kRegular);
         }
         AddLinkToLesson(texts);
-        if (view_.shows_controls) Add(texts, ResultText(view_), theme_.text, kMinorFontScale);
         // The question leads to the lesson right after this one.
         if (!narration_.next_lesson_teaser.empty() && !SkipsNextLesson(view_))
             Add(texts,
@@ -355,6 +344,9 @@ class PageWriter {
             case State::kEnded:
                 if (narration_.is_scene) return BackLabel();
                 if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
+                if (const auto review = PositionInReview(view_); review.number > 0)
+                    return view_.Say(review.next_id.empty() ? _("Finish the review")
+                                                            : _("Next question"));
                 if (narration_.next_lesson_id.empty()) return view_.Say(_("Back to the course"));
                 if (SkipsNextLesson(view_)) return view_.Say(_("Next core lesson"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
@@ -380,7 +372,7 @@ class PageWriter {
             AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
-                link("###tell-skip", _("Skip (not graded)"), PageRequest{Navigation::kNext});
+                link("###tell-skip", _("Skip"), PageRequest{Navigation::kNext});
         } else if (narration_.offers_answer) {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
                 link("###tell-way", _("Show answer"), PageRequest{Navigation::kShowAnswer});
@@ -408,10 +400,6 @@ class PageWriter {
             } else {
                 link("###tell-again", _("Replay"), PageRequest{Navigation::kRetry});
             }
-        } else if (narration_.state == State::kEnded && IsExercise()) {
-            const std::string& source = view_.app_state.script_path_or_id;
-            link("###tell-more", _("More like this"),
-                 OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         }
         return links;
     }
@@ -473,9 +461,10 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     const raft::sim::ClusterOptions& options = view.cluster.options();
     std::vector<StatusNote> notes;
     if (!options.node.bugs.empty() || narration.departs_from_raft) {
-        // A lesson of the course and a counterexample say in words which rule is broken.
-        const bool is_told =
-            narration.kind == RunKind::kCourseLesson || narration.kind == RunKind::kCounterexample;
+        // The course and a counterexample say in words which rule is broken.
+        const bool is_told = narration.kind == RunKind::kCourseLesson ||
+                             narration.kind == RunKind::kExercise ||
+                             narration.kind == RunKind::kCounterexample;
         const MsgId text = narrow ? _("Not Raft")
                            : is_told || options.node.bugs.empty()
                                ? _("This is not correct Raft.")
@@ -520,11 +509,13 @@ raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer) {
     raft::LocalizedText text;
     const auto add = [&](const MsgId& sentence) {
         const auto more = raft::FormatText(sentence, {{"part", judged_answer.missed_part},
+                                                      {"own", judged_answer.clicked_answer},
                                                       {"answer", judged_answer.correct_answer}});
         text = text.empty() ? more : raft::sim::JoinSentences(text, more);
     };
     if (judged_answer.verdict != kShown)
         add(judged_answer.verdict == kWrong ? _("Incorrect.") : _("Partly correct."));
+    if (!judged_answer.clicked_answer.empty()) add(_("You chose {own}."));
     if (!judged_answer.missed_part.empty()) add(_("You missed: {part}."));
     // The choices, where they are displayed, mark the answer themselves.
     if (!judged_answer.correct_answer.empty() && judged_answer.choices.empty())

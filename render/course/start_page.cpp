@@ -1,5 +1,5 @@
-// The start page, with a live cluster and the ways into the program, the page of scenarios, and the
-// dialog that lists recent work.
+// The start page, with a live cluster and the ways into the program; the pages of scenarios and of
+// what the student has learned; and the dialog that lists recent work.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -13,9 +13,10 @@
 
 #include "raft/base/text.h"
 #include "raft/course/catalog/scenario.h"
-#include "raft/course/practice/exam.h"
 #include "raft/course/practice/practice.h"
+#include "raft/course/practice/review.h"
 #include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/history/script_runner.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
@@ -53,37 +54,10 @@ bool IsDone(const View& view, const Scenario& scenario) {
     return view.ui.progress.completed_ids.contains(scenario.id);
 }
 
-// The final lesson does not grade its answers.
-raft::course::Tally TallyOfScenario(const View& view, const std::string& id) {
-    return id == raft::course::kFinalLessonId ? raft::course::Tally()
-                                              : view.ui.progress.TallyOf(id);
-}
-
-// Returns whether the student has missed much of a lesson or an exercise, or the latest exercise or
-// exam question on a lesson's rule.
-bool IsWeak(const View& view, const std::string& id) {
-    const auto& scenarios = view.app_state.scenarios;
-    const auto lesson = std::ranges::find(scenarios, id, &Scenario::id);
-    return TallyOfScenario(view, id).is_weak() ||
-           (lesson != scenarios.end() && view.ui.progress.NeedsReview(lesson->lesson_number));
-}
-
-// Returns `row`, which then says how many of the lessons or exercises `ids` are weak, if any is.
-FormRow WithWeakCount(const View& view, FormRow row, const std::vector<std::string>& ids) {
-    const auto count =
-        std::ranges::count_if(ids, [&](const std::string& id) { return IsWeak(view, id); });
-    if (count == 0) return row;
-    row.tag = raft::FormatText(_("{n} to review"), {{"n", count}});
-    row.ink = Ink::kBad;
-    return row;
-}
-
-std::vector<std::string> ExerciseIds() {
-    std::vector<std::string> ids;
-    for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i)
-        ids.push_back(std::string(kPracticePrefix) +
-                      RowOf(static_cast<raft::course::Exercise>(i)).id);
-    return ids;
+bool IsBegun(const View& view, const Scenario& lesson) {
+    return std::ranges::any_of(view.ui.progress.places, [&](const auto& each) {
+        return each.second.lesson_id == lesson.id && each.second.page > 1;
+    });
 }
 
 FormRow TitleRowOf(const View& view, const Scenario& scenario) {
@@ -94,22 +68,13 @@ FormRow TitleRowOf(const View& view, const Scenario& scenario) {
             .id = scenario.id};
 }
 
-// Returns the title, with how the student has done.
+// Returns the title, with whether the lesson is new, begun or done.
 FormRow ProgressRowOf(const View& view, const Scenario& scenario) {
     FormRow row = TitleRowOf(view, scenario);
     row.ink = Ink::kMuted;
-    if (scenario.is_core && !IsDone(view, scenario)) row.tag = _("Core");
-    if (const raft::course::Tally tally = TallyOfScenario(view, scenario.id);
-        tally.attempt_count > 0) {
-        row.tag = raft::FormatText(_("{right} of {all} right at first"),
-                                   {{"right", tally.right_count}, {"all", tally.attempt_count}});
-        if (tally.right_count == tally.attempt_count) row.ink = Ink::kGood;
-    }
-    if (IsWeak(view, scenario.id)) {
-        row.ink = Ink::kBad;
-        row.icon = Icon::kWarning;
-        if (!TallyOfScenario(view, scenario.id).is_weak()) row.tag = _("To review");
-    }
+    if (IsDone(view, scenario)) return row;
+    if (scenario.is_core) row.tag = _("Core");
+    if (IsBegun(view, scenario)) row.tag = _("Begun");
     return row;
 }
 
@@ -331,21 +296,47 @@ void DescribeChapter(Form& form, const raft::course::LessonTopic& topic,
 }
 
 void DescribeExercises(Form& form) {
-    const std::vector<std::string> ids = ExerciseIds();
-    if (!form.BeginFold(WithWeakCount(form.view, {_("Exercises")}, ids))) return;
-    if (form.Row({.title = _("Mixed practice"),
-                  .text = _("Generated questions, chosen by your earlier answers."),
-                  .id = std::string(kPracticePrefix)})) {
-        // It starts with what the list marks as weak. The scheduler chooses the later exercises.
-        const auto weak =
-            std::ranges::find_if(ids, [&](const std::string& id) { return IsWeak(form.view, id); });
-        OpenAndClose(form.view, {weak != ids.end() ? *weak : std::string(kPracticePrefix)});
+    for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i) {
+        const raft::course::ExerciseSpec spec = RowOf(static_cast<raft::course::Exercise>(i));
+        const std::string number = spec.lesson_number;
+        FormRow row{.title = spec.title, .ink = Ink::kMuted, .is_compact = true};
+        if (!number.empty()) row.tag = raft::FormatText(_("Lesson {n}"), {{"n", number}});
+        if (form.Row(row)) OpenAndClose(form.view, {std::string(kPracticePrefix) + spec.id});
     }
-    for (std::size_t i = 0; i < ids.size(); ++i) {
-        DescribeScenario(
-            form, {.id = ids[i], .title = RowOf(static_cast<raft::course::Exercise>(i)).title});
+}
+
+// ---- What the student has learned ----
+
+// Returns the line (from 1) of the text that goes with the lesson's main picture, or 0.
+int MainLineOf(const Scenario& lesson) {
+    const auto script = std::get<raft::sim::Script>(raft::sim::ParseScript(lesson.script_text));
+    for (const raft::sim::Script::Line& line : script.lines) {
+        const auto* const say = line.command.As<raft::sim::Say>();
+        if (say != nullptr && say->is_main_page) return line.line_number;
     }
-    form.EndFold();
+    return 0;
+}
+
+void DescribeTakeaways(Form& form) {
+    const View& view = form.view;
+    form.DrawnArea(view.theme.spacing.small);
+    bool is_empty = true;
+    for (const raft::course::LessonTopic& topic : raft::course::LessonTopics()) {
+        bool has_heading = false;
+        for (const Scenario& lesson : view.app_state.scenarios) {
+            if (lesson.topic_id != topic.id || !IsDone(view, lesson)) continue;
+            is_empty = false;
+            if (!std::exchange(has_heading, true))
+                form.Heading(topic.title, HeadingLevel::kMajor, topic.paper_section);
+            if (form.Row({.title = TitleRowOf(view, lesson).title,
+                          .text = lesson.takeaway,
+                          .link = _("See the picture"),
+                          .id = lesson.id}))
+                view.PostIntent(OpenScenario{
+                    .path = lesson.id, .script_line = MainLineOf(lesson), .is_on_top = true});
+        }
+    }
+    if (is_empty) form.Paragraph(_("When you finish a lesson, its rule will be listed here."));
 }
 
 // ---- Recent work ----
@@ -415,6 +406,7 @@ CourseStep NextCourseStep(const View& view) {
 struct StartPage {
     std::string query{};
     bool lists_lectures = false;
+    bool lists_exercises = false;
     UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the run's.
 };
 
@@ -427,20 +419,33 @@ void TakeCourseStep(const View& view) {
         view.PostIntent(OpenScenario{step.lesson->id});
 }
 
+void BeginReview(const View& view, const raft::course::ReviewOffer& offer) {
+    raft::course::StudentProgress& progress = view.ui.progress;
+    if (!offer.is_begun) progress.review = {progress.Tick(), view.ui.today, offer.question_ids};
+    OpenAndClose(view, {offer.question_ids.front()});
+}
+
 void DescribeTopic(Form& form, const Topic& topic) {
     const View& view = form.view;
     for (const std::size_t i : topic.scenario_indexes)
         DescribeScenario(form, view.app_state.scenarios[i]);
 }
 
-void DescribeIntroduction(Form& form) {
+void DescribeIntroduction(Form& form, const raft::course::ReviewOffer& review) {
     const View& view = form.view;
     const AppState& app_state = view.app_state;
     form.Heading(_("See how Raft works"), HeadingLevel::kTitle);
     form.Paragraph(_("Watch a cluster elect a leader. Then try to break it."), {Ink::kMuted});
     const CourseStep step = NextCourseStep(view);
-    if (form.Button(step.label, {.is_primary = true, .share = 1, .id = "lesson"}))
+    const float share = review.is_due ? 0.5F : 1;
+    if (form.Button(step.label, {.is_primary = true, .share = share, .id = "lesson"}))
         TakeCourseStep(view);
+    if (review.is_due) {
+        const std::string label = view.translator.Count(
+            review.question_ids.size(), _("Review: {n} question"), _("Review: {n} questions"));
+        if (form.Button(label, {.is_primary = true, .share = share, .id = "review"}))
+            BeginReview(view, review);
+    }
     if (step.lesson != nullptr && (step.lesson->lesson_number != "0" || step.page > 1)) {
         form.Note(raft::FormatText(_("Up next: {lesson}"),
                                    {{"lesson", TitleRowOf(view, *step.lesson).title}}));
@@ -457,16 +462,18 @@ void DescribeIntroduction(Form& form) {
     // A counterexample is a tool's result, and not the user's work, but may lead back to a lecture.
     const bool is_only_result = app_state.narration.kind == RunKind::kCounterexample &&
                                 app_state.origin_kind != RunKind::kLecture;
-    const bool is_finished_lesson =
-        app_state.narration.kind == RunKind::kCourseLesson &&
-        app_state.narration.state == Narration::State::kEnded &&
-        view.ui.progress.completed_ids.contains(app_state.script_path_or_id);
-    if (has_work && !is_only_result && !is_finished_lesson &&
-        (step.lesson == nullptr || app_state.script_path_or_id != step.lesson->id) &&
+    const std::string& id = app_state.script_path_or_id;
+    const bool is_finished = app_state.narration.kind == RunKind::kExercise
+                                 ? view.ui.progress.ResultOf(id) != nullptr
+                                 : app_state.narration.kind == RunKind::kCourseLesson &&
+                                       app_state.narration.state == Narration::State::kEnded &&
+                                       view.ui.progress.completed_ids.contains(id);
+    if (has_work && !is_only_result && !is_finished &&
+        (step.lesson == nullptr || id != step.lesson->id) &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
-        view.ViewState<LectureOrigin>() = {app_state.script_path_or_id, Screen::kStart};
+        view.ViewState<LectureOrigin>() = {id, Screen::kStart};
         view.Open(Screen::kRun);
         // The panels would give the answer to a slide's question away.
         if (is_lecture && !app_state.narration.has_left_page())
@@ -480,25 +487,25 @@ void DescribeLessons(Form& form) {
         DescribeChapter(form, topic, next_lesson);
     form.DrawnArea(form.view.theme.spacing.medium);
     form.Note(_("The core lessons cover §5 of the Raft paper, and take about an hour."));
-}
-
-void DescribePractice(Form& form) {
-    const View& view = form.view;
-    if (!form.BeginFold(WithWeakCount(view, {_("Practice")}, ExerciseIds()))) return;
-    DescribeExercises(form);
-    const auto& exam = view.ui.progress.exam;
-    const raft::LocalizedText score =
-        raft::FormatText(exam.score                ? _("{right} of {all} right")
-                         : exam.selections.empty() ? _("{all} questions")
-                                                   : _("in progress"),
-                         {{"right", exam.score.value_or(0)},
-                          {"all", raft::course::ExamTopicsOn(MockExamLessons(view)).size()}});
-    if (form.Row({.title = _("Mock exam"), .tag = score, .icon = Icon::kPlay}))
-        view.Open(Screen::kMockExam);
-    for (const Scenario& scenario : view.app_state.scenarios) {
+    for (const Scenario& scenario : form.view.app_state.scenarios) {
         if (scenario.id == raft::course::kFinalLessonId) DescribeScenario(form, scenario);
     }
-    form.EndFold();
+}
+
+void DescribePractice(Form& form, const raft::course::ReviewOffer& review) {
+    const View& view = form.view;
+    form.NewLine();
+    if (!review.question_ids.empty()) {
+        if (!review.is_due && form.Button(_("Review early"), {.is_link = true}))
+            BeginReview(view, review);
+        if (form.Button(_("What you have learned", "in all lessons"), {.is_link = true}))
+            view.Open(Screen::kTakeaways);
+    }
+    bool& lists_exercises = view.ViewState<StartPage>().lists_exercises;
+    if (form.Button(_("Exercises"), {.is_link = true, .is_on = lists_exercises}))
+        lists_exercises = !lists_exercises;
+    if (form.Button(_("Mock exam"), {.is_link = true})) view.Open(Screen::kMockExam);
+    if (lists_exercises) DescribeExercises(form);
 }
 
 void DescribeHelpAndTools(Form& form) {
@@ -521,10 +528,12 @@ void DescribeHelpAndTools(Form& form) {
 void DescribeStartPage(Form& form) {
     const View& view = form.view;
     form.DrawnArea(view.theme.spacing.small);
-    DescribeIntroduction(form);
+    const raft::course::ReviewOffer review =
+        raft::course::OfferedReview(view.app_state.scenarios, view.ui.progress, view.ui.today);
+    DescribeIntroduction(form, review);
+    DescribePractice(form, review);
     if (DescribeSearch(form, view.ViewState<StartPage>().query)) return;
     DescribeLessons(form);
-    DescribePractice(form);
     DescribeHelpAndTools(form);
     if (form.Entered() && !ImGui::GetIO().WantTextInput) TakeCourseStep(view);
 }
@@ -646,6 +655,10 @@ void DrawStartPage(const View& view, const Rect& area) {
     if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.ui.dialogs.empty() &&
         !ImGui::GetIO().WantTextInput)
         TakeCourseStep(view);
+}
+
+void DrawTakeawaysScreen(const View& view, const Rect& area) {
+    ShowForm(view, {"takeaways", area, 720}, DescribeTakeaways);
 }
 
 void DrawRecentWork(const View& view, Vec2 /*screen*/) {

@@ -37,7 +37,7 @@ HtmlLayout LayoutOfPage(const View& view) {
     if (screen == Screen::kRun && view.ShowsPresenterView()) return HtmlLayout::kDrawn;
     if (screen == Screen::kRun) return view.InLesson() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
     // The other tools have pictures or a table that take the pointer and the keys.
-    const bool has_only_forms = screen == Screen::kMockExam || screen == Screen::kRules ||
+    const bool has_only_forms = IsCourseScreen(screen) || screen == Screen::kRules ||
                                 screen == Screen::kScenarios || screen == Screen::kModelChecker;
     return has_only_forms ? HtmlLayout::kPage : HtmlLayout::kDrawn;
 }

@@ -11,6 +11,7 @@
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
 #include "render/actions/menu_content.h"
+#include "render/actions/narration_actions.h"
 #include "render/panels/panels.h"
 #include "render/panels/why_not_card.h"
 #include "render/picture/parts/cluster_display.h"
@@ -253,6 +254,8 @@ MsgId ToolTitle(Screen screen) {
     switch (screen) {
         case Screen::kMockExam:
             return _("Mock exam");
+        case Screen::kTakeaways:
+            return _("What you have learned", "in all lessons");
         case Screen::kRules:
             return _("Change a rule");
         case Screen::kModelChecker:
@@ -332,7 +335,10 @@ TopBarContent TopBarContentOf(const View& view) {
                 {"###sandbox", kSandbox, kMedium},
                 {"###scenarios", kScenarios, kMedium},
                 {"###tools", kTools, kMedium}};
-    if (ShowsLesson(view)) {
+    if (const auto review = PositionInReview(view); review.number > 0 && ShowsLesson(view)) {
+        bar.page = review.number;
+        bar.page_count = review.question_count;
+    } else if (ShowsLesson(view)) {
         bar.page = narration.is_scene ? narration.lesson_page : narration.page;
         bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
     } else if (view.screen() == Screen::kRun) {
@@ -868,6 +874,8 @@ std::string TopBarTitle(const View& view) {
             _("Slide {n} of {all}"), {{"n", narration.page}, {"all", narration.page_count}});
         return number.In(view.ui.settings.language) + " · " + title;
     }
+    // The topic would say which rule applies.
+    if (PositionInReview(view).number > 0) return view.Say(_("Review"));
     if (view.InLessonOrSlide()) {
         std::string title = view.translator.Say(view.app_state.title);
         if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);

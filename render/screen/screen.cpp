@@ -446,6 +446,8 @@ DrawView ScreenFunctionOf(Screen screen) {
             return DrawStartPage;
         case Screen::kMockExam:
             return DrawMockExamScreen;
+        case Screen::kTakeaways:
+            return DrawTakeawaysScreen;
         case Screen::kRules:
             return DrawRulesScreen;
         case Screen::kScenarios:

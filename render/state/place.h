@@ -22,6 +22,7 @@ enum class Screen : std::uint8_t {
     kRun,  // In one of the layouts of `RunLayout`.
     kStart,
     kMockExam,
+    kTakeaways,  // "What you have learned".
     kRules,
     kScenarios,
     kModelChecker,
@@ -30,10 +31,9 @@ enum class Screen : std::uint8_t {
     kDiskEditor  // The state editor, showing the disks of the run's cluster.
 };
 
-// Returns whether `screen` is the start page or the mock exam, which have nothing to do with the
-// run.
+// Returns whether `screen` belongs to the course, and so has nothing to do with the run.
 [[nodiscard]] constexpr bool IsCourseScreen(Screen screen) {
-    return screen == Screen::kStart || screen == Screen::kMockExam;
+    return screen == Screen::kStart || screen == Screen::kMockExam || screen == Screen::kTakeaways;
 }
 
 // The settings that a return to a place brings back.

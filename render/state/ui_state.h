@@ -166,7 +166,6 @@ struct UiState {
 
     // The script whose UI preferences have been applied, so that they apply only once.
     std::size_t preferences_script_id = 0;
-    std::size_t recorded_answer_count = 0;  // How many of this run's answers are processed.
     PictureInput picture{};
     std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
     std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
@@ -189,7 +188,7 @@ struct UiState {
     bool uses_presenter_view = false;  // In Present mode; see `ShowsPresenterView`.
     bool can_swap_screens = false;     // A window fills one of several screens.
     bool is_screen_blank = false;      // The screen is black, and time stands still.
-    std::uint32_t today = 0;           // Days since 1970, which seed the mock exam.
+    raft::course::Day today = 0;
     Recording recording_state = Recording::kOff;
     // While a clip or a PowerPoint file is being exported, the fraction that is done.
     std::optional<float> export_progress{};

@@ -158,6 +158,8 @@ MsgId ReturnLabel(const View& view) {
             return _("Back to the start page");
         case Screen::kMockExam:
             return _("Back to the exam");
+        case Screen::kTakeaways:
+            return _("Back to what you have learned");
         case Screen::kRules:
             return _("Back to the rules");
         case Screen::kExperiments:

@@ -52,9 +52,6 @@ struct Tab {
         Settle();
     }
     [[nodiscard]] std::string Address() const { return core::AddressOf(workspace, ui); }
-    [[nodiscard]] const auto& Answers() const {
-        return workspace.saved_run().lesson().lesson_runner().answers();
-    }
 };
 
 }  // namespace
@@ -106,45 +103,22 @@ TEST_CASE("address: it neither finishes a lesson nor counts as an attempt") {
     tab.Open("#" + kLessonId + "&page=end");
     tab.Settle();
     REQUIRE(tab.workspace.saved_run().narration().state == State::kEnded);
-    CHECK(tab.ui.progress.attempts.empty());
     for (const char* const page : {"&page=2", "&page=end"}) tab.Open("#" + kLessonId + page);
     CHECK(tab.ui.progress.completed_ids.empty());
     tab.Do(views::PageRequest{views::PageRequest::Kind::kBack});
     while (tab.workspace.saved_run().narration().state != State::kEnded)
         tab.Do(views::PageRequest{});
     CHECK(tab.ui.progress.completed_ids.contains(kLessonId));
-    CHECK(tab.ui.progress.TallyOf(kLessonId).right_count == 0);
+    tab.Open("#practice:who-can-win:7:2&page=end");
+    tab.Settle();
+    CHECK(tab.ui.progress.ResultOf("practice:who-can-win:7:2") == nullptr);
 }
 
-TEST_CASE("address: it stops at an assignment's first open question, until any tab has answered") {
-    const std::string link = core::FormatLink({.embedded_script = kAssignment});
-    raft::course::StudentProgress progress;
-    {
-        Tab tab;
-        for (const char* const position : {"&page=3", "&page=end", "&page=3&at=1s"}) {
-            tab.Open(link + position);
-            CHECK(tab.Address() == link + "&page=2");
-        }
-        CHECK(tab.ui.toast_text.starts_with("A link to an assignment opens only its page"));
-        tab.Open("#x&" + link.substr(1) + "&page=3");
-        CHECK(tab.Answers().empty());
-        tab.Do(views::GiveAnswer{1});
-        progress = tab.ui.progress;
-    }
-    Tab other;
-    other.ui.progress = progress;
-    SUBCASE("the same lesson gets the answer") {
-        other.Open(link + "&page=3");
-        CHECK(other.workspace.saved_run().narration().page == 3);
-        REQUIRE(other.Answers().size() == 1);
-        CHECK(other.Answers()[0].choice_index == 1);
-    }
-    SUBCASE("a changed lesson does not") {
-        const std::string changed = raft::ReplaceAll(kAssignment, "cluster 3", "cluster 5");
-        other.Open(core::FormatLink({.embedded_script = changed, .page = 3}));
-        CHECK(other.workspace.saved_run().narration().page == 2);
-        CHECK(other.Answers().empty());
-    }
+TEST_CASE("address: it leads to any page of a teacher's lesson") {
+    const std::string link = core::FormatLink({.embedded_script = kAssignment, .page = 3});
+    Tab tab;
+    tab.Open(link);
+    CHECK(tab.Address() == link);
 }
 
 TEST_CASE("address: the answer to a question that it has skipped is not called the student's") {
@@ -164,17 +138,6 @@ TEST_CASE("address: an answer on the page that it names moves the student's plac
     tab.Open("#" + kLessonId + "&page=7");
     tab.Do(views::GiveAnswer{0});
     CHECK(tab.ui.progress.PlaceInCourse().lesson_id == kLessonId);
-}
-
-TEST_CASE("address: it stops at the first of the questions to a played server") {
-    const std::string link = core::FormatLink(
-        {.embedded_script = "# lesson: X\ncluster 3\ntimeout S1\nrun 100ms\nput x 1 to S1\n"
-                            "be S3\nrun 80ms\nput x 2 to S1\nrun 80ms\ndone\nsay \"The end.\"\n"});
-    Tab tab;
-    tab.Open(link);
-    REQUIRE(tab.workspace.saved_run().narration().played_server);
-    tab.Open(link + "&page=2");
-    CHECK(tab.workspace.saved_run().narration().page == 1);
 }
 
 TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too many in its task") {

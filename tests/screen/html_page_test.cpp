@@ -187,7 +187,7 @@ TEST_CASE("HTML: the start page keeps its look under a menu, and its search lead
         CHECK(Has(sheet, part));
 }
 
-TEST_CASE("HTML: a step is chosen by the student, who may try again, and is not graded") {
+TEST_CASE("HTML: a step is chosen by the student, who may try again") {
     Reader reader = Sandbox(R"(# lesson: X
 cluster 3
 hold timers
@@ -222,7 +222,6 @@ say "S3 is already running."
     }
     reader.Settle();
     CHECK(Has(reader.content(), "S1 leads."));
-    CHECK(reader.workspace.saved_run().lesson().lesson_runner().answers().empty());
 }
 
 TEST_CASE("HTML: after a wrong answer, the page names what was missed and offers no second try") {

@@ -234,7 +234,7 @@ struct Student {
         }
         if (asked.is_multi_select || asked.allows_multiple_selection) GoOn();
         if (!asked.answer_chooses_rule && !asked.asks_for_step)
-            REQUIRE(workspace.saved_run().lesson().lesson_runner().answers().back().is_correct);
+            REQUIRE(now().judged_answer.verdict == Narration::Verdict::kRight);
     }
 
     void Finish() {
@@ -372,7 +372,7 @@ TEST_CASE("keyboard: a digit answers a question only with single-key shortcuts")
     for (const bool is_on : {false, true}) {
         student.ui.settings.uses_single_key_shortcuts = is_on;
         for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3}) student.Press(key);
-        CHECK(student.workspace.saved_run().lesson().lesson_runner().answers().empty() == !is_on);
+        CHECK((student.now().state != State::kQuestion) == is_on);
     }
 }
 

@@ -312,7 +312,6 @@ TEST_CASE("learning: a missed exercise leads to its lesson") {
         student.workspace.Apply(views::PageRequest{});
     student.Wait(10);
     const std::string number = student.now().taught_in_lesson;
-    CHECK(student.ui.progress.NeedsReview(number));
     student.Click("Lesson" + number);
     student.Wait(5);
     CHECK(student.now().lesson_number == number);
@@ -378,9 +377,8 @@ TEST_CASE("learning: after a stray click the answer is offered, and the question
             REQUIRE(student.now().state == State::kQuestion);
             student.Click("Showanswer");
             CHECK(Student::Sees(question + "Answer: S1 It has the votes."));
-            const auto& answers = student.workspace.saved_run().lesson().lesson_runner().answers();
-            REQUIRE(answers.size() == 1);
-            CHECK_FALSE(answers.front().is_correct);
+            CHECK(student.workspace.saved_run().lesson().lesson_runner().was_right_at_first() ==
+                  false);
         }
     }
 }

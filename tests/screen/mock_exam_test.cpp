@@ -58,10 +58,8 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     press(ImGuiKey_Enter);
     REQUIRE(exam.is_submitted);
     CHECK(exam.Score() == 8);
-    const std::string topic = exam.questions[kMistaken].topic;
-    CHECK(ui.progress.TallyOf("practice:" + topic).is_weak());
-    CHECK(ui.progress.NeedsReview(exam.questions[kMistaken].lesson_number));
-    CHECK(ui.progress.attempts.size() == 9);
+    for (std::size_t i = 0; i < exam.questions.size(); ++i)
+        CHECK(ui.progress.ResultOf(exam.questions[i].scenario_id)->is_correct == (i != kMistaken));
 
     for (const std::size_t page : {kMistaken, kMistaken + 1}) {
         ui.view_state.Of<raft::course::MockExam>().page_index = page;

@@ -384,20 +384,17 @@ void Trial::GoOnAfterClosing() {
     const core::Run& run = *workspace_.open_script().run;
     const bool is_lesson = RecordsAnswers(run.script().kind);
     const std::size_t page = HasAutosave(workspace_.open_script()) ? 0
-                             : is_lesson ? ui_.progress.PageOf(TextHashOf(run.script()))
+                             : is_lesson ? ui_.progress.PlaceIn(TextHashOf(run.script())).page
                                          : run.narration().page;
-    const std::vector<raft::course::AnswerRecord> answers = run.lesson().lesson_runner().answers();
+    const std::vector<raft::course::SavedAnswer> answers = run.lesson().lesson_runner().answers();
     OpenAgain();
     while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
     if (workspace_.load_failure()) Fail("damaged: " + workspace_.load_failure()->error.english());
     if (!reads_ || page < 2) return;
     if (const std::size_t again = workspace_.run().narration().page; again != page)
         Fail("page " + std::to_string(page) + " became " + std::to_string(again));
-    for (const raft::course::AnswerRecord& answer : answers) {
-        if (is_lesson && answer.choice_index &&
-            FirstAnswerTo(answer, workspace_.run().lesson().lesson_runner().answers()) == nullptr)
-            Fail("the answer to \"" + answer.prompt.english() + "\" is lost");
-    }
+    if (is_lesson && workspace_.run().lesson().lesson_runner().answers().size() < answers.size())
+        Fail("a solution or a chosen rule is lost");
 }
 
 void Trial::ReadToEnd() {

@@ -881,7 +881,7 @@ TEST_CASE("own script: its question hides the rules, and a link needs the site's
     CHECK(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#story="));
 }
 
-TEST_CASE("own lesson: its link has the script and the page, but no actions") {
+TEST_CASE("own lesson: its link has the script, the page and the actions") {
     Program program;
     const std::string text = "# lesson: own\ncluster 3\nsay \"One.\"\n";
     program.folder.Write("own.raft", text);
@@ -890,8 +890,7 @@ TEST_CASE("own lesson: its link has the script and the page, but no actions") {
     program.ui.settings.link_base_url = "https://example.org/";
     program.Search("Copy link");
     const core::Link link = core::ParseLink(ImGui::GetClipboardText()).value();
-    CHECK((link.embedded_script == text && link.page == 1 && link.actions.empty()));
-    CHECK(program.ui.toast_text.ends_with("with its questions."));
+    CHECK((link.embedded_script == text && link.page == 1 && !link.actions.empty()));
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {

@@ -1,4 +1,4 @@
-// Tests that a student's answers determine the next exercise and its difficulty.
+// Tests exercises and reviews as a student takes them.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -7,7 +7,6 @@
 
 #include "app/core/scripts/scenarios.h"
 #include "app/core/workspace/open_script.h"
-#include "raft/course/practice/exercise_scheduler.h"
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "tests/screen/input_driver.h"
@@ -36,9 +35,10 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     core::Workspace workspace{core::LoadScript("practice:is-it-done:3:2").value()};
     workspace.Narrate();
     views::UiState ui;
-    for (const std::uint64_t hash : {1U, 2U})
-        ui.progress.Record("practice:is-it-done", hash, {.is_correct = true});
+    for (const char* const id : {"practice:is-it-done:1:1", "practice:is-it-done:2:2"})
+        ui.progress.RecordAnswer(id, true, ui.today);
     InputDriver driver{workspace, ui};
+    driver.DrawFrame();
     const auto go_on_until = [&](State state) {
         for (int i = 0; i < 40 && workspace.run().narration().state != state; ++i) {
             driver.Press(ImGuiKey_Space);
@@ -59,15 +59,98 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     driver.Type(std::string(1, KeyOf(workspace, true)));
     driver.DrawFrame();
     go_on_until(State::kEnded);
-    CHECK(ui.progress.TallyOf("practice:is-it-done").attempt_count == 3);
-    CHECK(ui.progress.TallyOf("practice:is-it-done").right_count == 2);
+    CHECK(ui.progress.results.size() == 3);
+    CHECK_FALSE(ui.progress.ResultOf("practice:is-it-done:3:2")->is_correct);
 
-    const auto next = raft::course::NextExercise({"+is-it-done", "+is-it-done", "-is-it-done"});
     driver.Press(ImGuiKey_Space);
     driver.DrawFrame();
-    CHECK(workspace.saved_run().script().path_or_id.starts_with(
-        "practice:" + std::string(RowOf(next).id) + ":"));
-    CHECK(workspace.saved_run().script().path_or_id.ends_with(":1"));
+    CHECK(workspace.saved_run().script().path_or_id.starts_with("practice:is-it-done:"));
+    CHECK(workspace.saved_run().script().path_or_id.ends_with(":2"));
+}
+
+namespace {
+
+// A student who has finished lessons 14 and 15, and returns to the start page on the next day.
+struct ReturningStudent {
+    core::Workspace workspace{core::LoadScript("first-election").value()};
+    views::UiState ui{.settings = {.reduced_motion = true}};
+    InputDriver driver{workspace, ui};
+
+    ReturningStudent() {
+        workspace.Narrate();
+        for (const char* const number : {"14", "15"})
+            ui.progress.FinishLesson(core::ScenarioIdOf(number), ui.today);
+        ui.today += 1;
+        workspace.OpenScreen(views::Screen::kStart);
+        Settle();
+    }
+    void Settle() {
+        workspace.FinishWork();
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    }
+    void Click(const std::string& text) {
+        driver.Click(FindFrameText(text).value());
+        Settle();
+    }
+    void Press(ImGuiKey key) {
+        driver.Press(key);
+        Settle();
+    }
+    // Answers the open question, and reads on to its closing page.
+    void Answer(bool is_right) {
+        REQUIRE(workspace.run().narration().state == State::kQuestion);
+        driver.Type(std::string(1, KeyOf(workspace, is_right)));
+        for (int i = 0; workspace.saved_run().narration().state != State::kEnded; ++i) {
+            REQUIRE(i < 40);
+            Press(ImGuiKey_Space);
+        }
+    }
+    [[nodiscard]] std::string kind() const {
+        return std::string(raft::course::ExerciseKindIn(workspace.run().script().path_or_id));
+    }
+};
+
+}  // namespace
+
+TEST_CASE("review: a miss leads to its lesson's page, and comes again, also on the next day") {
+    ReturningStudent student;
+    student.Click("Review:2questions");
+    const std::string missed_kind = student.kind();
+    const std::string lesson = student.workspace.run().narration().taught_in_lesson;
+    student.Answer(false);
+    student.Click("Lesson" + lesson);
+    CHECK(student.workspace.run().narration().lesson_number == lesson);
+    CHECK(student.workspace.run().narration().page > 2);
+    student.Press(ImGuiKey_Escape);
+    student.Click("Nextquestion");
+    CHECK(FindFrameText("2/3"));
+    student.Answer(true);
+    CHECK_FALSE(FindFrameText("Lesson1"));
+    student.Press(ImGuiKey_Space);
+    CHECK(student.kind() == missed_kind);
+    student.Answer(true);
+    student.Click("Finishthereview");
+    CHECK(FindFrameText("Reviewearly"));
+    CHECK_FALSE(FindFrameText("Resume"));
+
+    student.ui.today += 1;
+    student.Settle();
+    student.Click("Review:");
+    CHECK(student.kind() == missed_kind);
+}
+
+TEST_CASE(
+    "review: what you have learned leads to each main picture, and keeps the course's place") {
+    ReturningStudent student;
+    student.Click("Whatyouhavelearned");
+    CHECK(FindFrameText("AserverwriteschangestocurrentTerm"));
+    CHECK_FALSE(FindFrameText("Leaderelection"));
+    student.Click("Seethepicture");  // The last one.
+    CHECK(student.workspace.run().narration().text.english().starts_with("The counter stays"));
+    student.Press(ImGuiKey_LeftArrow);
+    CHECK(student.ui.progress.PlaceInCourse().lesson_id.empty());
+    student.Press(ImGuiKey_Escape);
+    CHECK(student.workspace.place().screen == views::Screen::kTakeaways);
 }
 
 }  // namespace app::practice_test

@@ -253,7 +253,6 @@ class Model {
         const core::Run& run = window.workspace->run();
         REQUIRE(run.narration().page == lesson_page_);
         REQUIRE_FALSE(run.narration().task_has_actions);
-        REQUIRE(run.lesson().lesson_runner().answers().empty() == (lesson_page_ < kPageOfTask));
         if (lesson_page_ == kPageOfTask) {
             const bool solves = random_.Below(2) == 0;
             Do(window, views::RunCommandText{solves ? "crash S1" : "crash S2"});

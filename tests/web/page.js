@@ -337,13 +337,14 @@ testAll('every lesson can be finished by roles and names, and its tasks by named
     const solutions = solutionsOf(`assets/scenarios/${file}`);
     await run(link => { call('open_link', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
     const result = await run(finishLesson, solutions).catch(error => error.message);
-    // Only a task that has earned credit is saved with its commands.
-    const [, attempts] = JSON.parse(await run(() => {
+    // Only a task that the student has solved is saved with its commands.
+    const [, , , places] = JSON.parse(await run(() => {
       shareProgress();
       return localStorage.getItem('raftarium progress');
     }));
-    const solved = attempts.filter(row => row[1] === file.slice(0, -5) && row[7] && row[8].length > 0);
-    if (solved.length !== solutions.length || !(solved.length > 0 ? /^Right/ : /^($|Right)/).test(result))
+    const solved = places.find(row => row[2] === file.slice(0, -5) || (file.startsWith('your') && !row[2]))[4]
+        .filter(answer => answer[2].length > 0);
+    if (solved.length !== solutions.length || result !== '')
       failures.push(`${file}: ${result}; ${solved.length} tasks solved`);
   }
   assert.deepEqual(failures, []);
@@ -1022,25 +1023,26 @@ if (name === 'chromium') {
     }
   });
 
-  // Runs in the page. Takes one step in the lesson, with `luck` from 0 to 1. If that was an attempt at
-  // a question or task, returns its page and whether it was right.
+  // Returns the id of each answered exercise, and whether the answer was right.
+  const savedResults = () => {
+    shareProgress();
+    return JSON.parse(localStorage.getItem('raftarium progress'))[1].map(row => row.slice(2));
+  };
+
+  // Runs in the page. Takes one step in a review, with `luck` from 0 to 1. If that was an answer,
+  // returns its question and whether it was right.
   const studyOneStep = luck => {
     const find = pattern => [...content.querySelectorAll('button')].find(one => pattern.test(one.textContent));
     const press = button => {
       button.click();
       for (let i = 0; i < 3 || hasLayout('busy'); ++i) advance();
     };
-    const page = /page=(\w+)/.exec(location.hash)?.[1];
+    const question = /^#(.*)&page=/.exec(location.hash)?.[1];
     const choices = [...content.querySelectorAll('.choices button')];
-    if (!hasLayout('lesson')) return void press(find(/^(Start|Continue) the course/));
-    if (page === 'end') return void press(find(/^Back/));
-    const isTask = Boolean(find(/^Show solution/));
-    if (find(/^(Skip|Show solution)/) || choices.length === 0) {
-      press(find(/^(Skip|Show solution)/) ?? content.querySelector('.primary'));
-      return isTask ? {page, isRight: false} : null;
-    }
+    if (!hasLayout('lesson')) return void press(find(/^Review/));
+    if (choices.length === 0) return void press(content.querySelector('.primary'));
     press(choices[Math.floor(luck * choices.length)]);
-    return {page, isRight: /Correct\./.test(content.textContent)};
+    return {question: decodeURIComponent(question), isRight: /Correct\./.test(content.textContent)};
   };
 
   testAll('no sequence of answers, reloads, Back, Forward and new tabs loses an answer', async () => {
@@ -1055,25 +1057,26 @@ if (name === 'chromium') {
     const open = async address => { await browser.go(url + address); await waitForStart(); };
     const waitForAddress = () => waitInPage('the page that the address names', () => {
       advance();
-      const [page, count] = header.querySelector('.progress')?.textContent.split('/') ?? [];
-      const named = /&page=(\w+)$/.exec(location.hash)?.[1];
-      // The scene after a wrong answer has no page number, and keeps the address of its question.
-      if (!page) return !hasLayout('busy') && hasLayout('lesson') === Boolean(named);
-      return !hasLayout('busy') && (named === page || (named === 'end' && page === count));
+      return !hasLayout('busy') && hasLayout('lesson') === /&page=\w+$/.test(location.hash);
     });
     const tabs = [await browser.send('/window')];
-    const kUngradedPage = '6';  // It asks for the next step, and has no Skip once it has been passed.
     const firstAttempts = new Map();
     const steps = [];
-    await open(`${kElectionLesson}&page=1`);
+    await open('');
+    // All questions on these lessons are answered with buttons.
+    await run(ids => {
+      localStorage.setItem('raftarium progress', JSON.stringify([1, [], ids]));
+      shareProgress();
+    }, ['lesson-07-log-repair', 'lesson-18-leases', 'lesson-21-single-server-changes']);
+    await waitForText('Review: 5 questions');
     for (let i = 0; i < (runsExtended ? 200 : 70); ++i) {
       const draw = random();
       const [before, index, isLast] = await run(() => [location.hash, entryIndex, !navigation.canGoForward]);
       if (draw < 0.6) {
         const attempt = await run(studyOneStep, random());
-        if (attempt && attempt.page !== kUngradedPage && !firstAttempts.has(attempt.page))
-          firstAttempts.set(attempt.page, attempt.isRight);
-        steps.push(attempt ? `answer ${attempt.page}` : 'continue');
+        if (attempt && !firstAttempts.has(attempt.question))
+          firstAttempts.set(attempt.question, attempt.isRight);
+        steps.push(attempt ? `answer ${attempt.question}` : 'continue');
       } else if (draw < 0.68) {
         steps.push('reload');
         await reload();
@@ -1104,11 +1107,9 @@ if (name === 'chromium') {
       });
     }
     assert.ok(firstAttempts.size >= 3 && tabs.length === 3, steps.join(', '));
-    const rightCount = [...firstAttempts.values()].filter(Boolean).length;
     for (const tab of tabs.reverse()) {
       await switchTo(tab);
-      await run(() => { call('open_link', '#'); advance(); });
-      await waitForText(`${rightCount} of ${firstAttempts.size} right at first`);
+      assert.deepEqual(new Map(await run(savedResults)), firstAttempts);
       if (tab !== tabs.at(-1)) await closeWindow();
     }
   });
@@ -1128,9 +1129,7 @@ if (name === 'chromium') {
     for (let i = 1; i < count; ++i) await operate('###next');
     await operate('###submit');
     await waitForText('Your score');
-    await run(() => { location.hash = ''; });
-    for (const group of ['Practice', 'Exercises']) await click('mouse', group);
-    assert.equal((await pageText()).match(/of 1 right at first/g).length, 2);
+    assert.equal((await run(savedResults)).length, 2);
   });
 
   testAll('the rules are printed on one page', async () => {

@@ -31,7 +31,7 @@ function solutionsOf(path) {
 }
 
 // Runs in the page, and draws its frames, which is much faster than waiting for them. Picks the
-// first choice of each question, and has the answer shown if that is wrong. Returns the result.
+// first choice of each question, and has the answer shown if that is wrong. Returns '' at the end.
 function finishLesson(solutions) {
   const nameOf = control => (control.getAttribute('aria-label') ?? control.textContent).trim();
   const find = (pattern, scope = document) => [...scope.querySelectorAll('button')]
@@ -59,10 +59,7 @@ function finishLesson(solutions) {
     }
   };
   for (let presses = 0; presses < 300; ++presses) {
-    if (find('Next lesson|Next core lesson|Test your Raft')) {
-      return /Right at the first attempt: \d+ of \d+/
-          .exec(document.querySelector('main').textContent)?.[0] ?? '';
-    }
+    if (find('Next lesson|Next core lesson|Test your Raft')) return '';
     if (find('Show solution')) {
       solve(solutions.shift());
       for (let i = 0; i < 50 && find('Show solution'); ++i) advance();

@@ -267,16 +267,8 @@ bool JobQueue::SkipSlice(Micros at) {
 
 // ---- Pages ----
 
-void JobQueue::SeekPage(std::size_t page, bool stops_at_unanswered) {
-    Append([this, page, stops_at_unanswered] {
-        if (!stops_at_unanswered || !lesson_.lesson_runner().AwaitsFirstAttempt())
-            return SeekPageSlice(page);
-        if (lesson_.narration().page < page) {
-            document_.SetNotice({.text = _("A link cannot skip the questions of an assignment."),
-                                 .is_user_response = true});
-        }
-        return true;
-    });
+void JobQueue::SeekPage(std::size_t page) {
+    Append([this, page] { return SeekPageSlice(page); });
 }
 
 void JobQueue::UndoInTask() {

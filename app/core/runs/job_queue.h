@@ -69,9 +69,8 @@ class JobQueue : public raft::Job {
     void SkipTo(raft::sim::Micros at);
     bool SkipSlice(raft::sim::Micros at);
     // Narrates up to `page` (from 1), or to the end. A lesson's task is solved as the student
-    // solved it before, if they did, and otherwise by the program. With `stops_at_unanswered`, it
-    // passes no question or task that the student has never attempted.
-    void SeekPage(std::size_t page, bool stops_at_unanswered = false);
+    // solved it before, if they did, and otherwise by the program.
+    void SeekPage(std::size_t page);
     bool SeekPageSlice(std::size_t page);
     // Takes back the student's last action, and pauses. REQUIRES: `LessonRunner::HasTaskActions`.
     void UndoInTask();

@@ -195,7 +195,8 @@ raft::course::Narration LessonPlayer::narration() const {
     }
     if (!RecordsAnswers(script.kind)) return narration;
     if (script.kind == RunKind::kExercise) {
-        narration.next_lesson_id = kPracticePrefix;
+        narration.next_lesson_id =
+            std::string(kPracticePrefix).append(raft::course::ExerciseKindIn(script.path_or_id));
         return narration;
     }
     // Look it up by lesson number, since the file may have any name.

@@ -173,7 +173,6 @@ Revision Run::revision() const {
             .end_position = history().branches()[history().branch()].end_position,
             .history_change_count = history().change_count(),
             .page = narration().page,
-            .answer_count = lesson_.lesson_runner().answers().size(),
             .user_change_count = document_.change_count()};
 }
 

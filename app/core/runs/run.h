@@ -21,7 +21,6 @@ struct Revision {
     raft::sim::Position end_position{};
     std::uint64_t history_change_count = 0;
     std::size_t page = 0;
-    std::size_t answer_count = 0;
     std::uint64_t user_change_count = 0;
 
     bool operator==(const Revision&) const = default;

@@ -79,9 +79,10 @@ bool AssignIfPresent(std::optional<Value> value, To& to) {
 }
 
 // The values of "open=".
-constexpr std::array<std::pair<views::Screen, std::string_view>, 3> kLinkedScreens{
+constexpr std::array<std::pair<views::Screen, std::string_view>, 4> kLinkedScreens{
     {{views::Screen::kRun, "sandbox"},
      {views::Screen::kMockExam, "exam"},
+     {views::Screen::kTakeaways, "learned"},
      {views::Screen::kRules, "rules"}}};
 
 constexpr std::array<LinkParameter, 15> kLinkParameters{
@@ -122,7 +123,8 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
           link.experiment_arguments = raft::verify::ReadPlan(reader).Text();
           return !reader.failed();
       }},
-     {"open", "rules", "Open the `sandbox`, the mock `exam` or the page of `rules`.",
+     {"open", "rules",
+      "Open the `sandbox`, the mock `exam`, the page of `rules`, or what you have `learned`.",
       [](const std::string& value, Link& link) {
           for (const auto& [screen, name] : kLinkedScreens) {
               if (value == name) link.opened_screen = screen;

@@ -50,7 +50,6 @@ struct Link {
     std::size_t until_page = 0;  // 0: "until=" names no page.
     std::optional<raft::sim::Micros> until_time{};
     bool hide_controls = false;
-    bool stops_at_unanswered = false;  // See `JobQueue::SeekPage`. No parameter sets it.
 
     // Whether the link names a point in the run, other than by a page.
     [[nodiscard]] bool HasTargetPosition() const {

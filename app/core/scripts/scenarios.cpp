@@ -13,6 +13,7 @@
 #include "app/core/scripts/input_files.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
+#include "raft/course/lessons/lesson_excerpt.h"
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"
@@ -206,7 +207,7 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
         .error = loaded.error(),
         .valid_prefix = {.path_or_id = source,
                          .title = metadata.title,
-                         // Part of a lesson cannot be scored.
+                         // Part of a lesson cannot be finished.
                          .kind = RunKindOf(Scenario(), *script),
                          .use_student_names = metadata.use_student_names,
                          .script = std::move(*script)},
@@ -229,6 +230,8 @@ Result<LoadedScript> LoadBuiltin(const std::string& name) {
     if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto question = raft::course::FindQuestion(id))
         return LoadScriptText(id, question->script);
+    if (const auto excerpt = raft::course::LessonExcerpt(Scenarios(), id))
+        return LoadScriptText(id, *excerpt);
     return Error{raft::FormatText(
 #ifdef __EMSCRIPTEN__  // The web app has no shell.
         _("there is no scenario \"{id}\"{hint}"),

@@ -95,24 +95,27 @@ void ForLengths(AnySettings& settings, Visit visit) {
 using raft::course::StudentProgress;
 
 Json JsonOfProgress(const StudentProgress& progress) {
-    Json attempts = Json::array();
-    for (const auto& [time, subject, text_hash, answer, taught_in_lesson] : progress.attempts) {
-        attempts.push_back(Json::array({time, subject, text_hash, answer.script_line_index,
-                                        answer.subject_message_id, answer.prompt.english(),
-                                        answer.choice_index ? Json(*answer.choice_index) : Json(),
-                                        answer.is_correct, answer.commands, taught_in_lesson}));
-    }
+    Json results = Json::array();
+    for (const auto& [time, day, scenario_id, is_correct] : progress.results)
+        results.push_back(Json::array({time, day, scenario_id, is_correct}));
     Json places = Json::array();
-    for (const auto& [text_hash, place] : progress.places)
-        places.push_back(Json::array({text_hash, place.time, place.lesson_id, place.page}));
+    for (const auto& [text_hash, place] : progress.places) {
+        Json answers = Json::array();
+        for (const auto& [line_index, choice_index, commands] : place.answers)
+            answers.push_back(Json::array({line_index, choice_index, commands}));
+        places.push_back(
+            Json::array({text_hash, place.time, place.lesson_id, place.page, answers}));
+    }
+    const auto& [review_time, review_day, question_ids] = progress.review;
     const auto& [exam_time, seed, selections, score, lesson_numbers] = progress.exam;
     Json selection_rows = Json::array();
     for (const auto& [question_hash, selection] : selections)
         selection_rows.push_back(
             Json::array({question_hash, selection.time, selection.choice_mask}));
-    return Json::array({progress.clock, attempts, progress.completed_ids, places,
+    return Json::array({progress.clock, results, progress.completed_ids, places,
                         Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json(),
-                                     lesson_numbers})});
+                                     lesson_numbers}),
+                        Json::array({review_time, review_day, question_ids})});
 }
 
 // Reads the elements of an array that `JsonOfProgress` has written. One that is missing or has
@@ -126,6 +129,9 @@ struct ProgressRow {
     }
     [[nodiscard]] std::uint64_t Number(std::size_t i) const {
         return At(i).is_number_unsigned() ? At(i).get<std::uint64_t>() : 0;
+    }
+    [[nodiscard]] raft::course::Day Day(std::size_t i) const {
+        return static_cast<raft::course::Day>(Number(i));
     }
     [[nodiscard]] std::optional<std::size_t> Count(std::size_t i) const {
         return At(i).is_number_unsigned() ? std::optional(At(i).get<std::size_t>()) : std::nullopt;
@@ -141,25 +147,27 @@ struct ProgressRow {
 StudentProgress ProgressFrom(const Json& json) {
     const ProgressRow all{json};
     const ProgressRow exam{all.At(4)};
-    StudentProgress progress{.exam = {.time = exam.Number(0),
+    const ProgressRow review{all.At(5)};
+    StudentProgress progress{.review = {review.Number(0), review.Day(1), review.Words(2)},
+                             .exam = {.time = exam.Number(0),
                                       .seed = exam.Number(1),
                                       .score = exam.Count(3),
                                       .lesson_numbers = exam.Words(4)},
                              .clock = all.Number(0)};
-    for (const Json& attempt : all.At(1)) {
-        const ProgressRow row{attempt};
-        progress.attempts.push_back(
-            {row.Number(0),
-             row.Text(1),
-             row.Number(2),
-             {row.Count(3).value_or(0), row.Number(4), raft::LocalizedText(row.Text(5)),
-              row.Count(6), row.At(7) == true, row.Words(8)},
-             row.Text(9)});
+    for (const Json& result : all.At(1)) {
+        const ProgressRow row{result};
+        progress.results.insert({row.Number(0), row.Day(1), row.Text(2), row.At(3) == true});
     }
     for (std::string& id : all.Words(2)) progress.completed_ids.insert(std::move(id));
     for (const Json& place : all.At(3)) {
         const ProgressRow row{place};
-        progress.MergePlace(row.Number(0), {row.Number(1), row.Text(2), row.Count(3).value_or(0)});
+        StudentProgress::Place left_at{row.Number(1), row.Text(2), row.Count(3).value_or(0)};
+        for (const Json& saved : row.At(4)) {
+            const ProgressRow answer{saved};
+            left_at.answers.push_back(
+                {answer.Count(0).value_or(0), answer.Count(1).value_or(0), answer.Words(2)});
+        }
+        progress.MergePlace(row.Number(0), left_at);
     }
     for (const Json& selection : exam.At(2)) {
         const ProgressRow row{selection};

@@ -83,7 +83,7 @@ Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const 
 Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
                         const LinkContext& context) {
     if (link.opened_screen == views::Screen::kRules) return OpenCounterexample(workspace, ui, link);
-    if (link.opened_screen == views::Screen::kMockExam) return Done{};
+    if (link.opened_screen && IsCourseScreen(*link.opened_screen)) return Done{};
     if (context.is_for_student)
         link.scenario_id = ForStudent({ScenarioIdOf(link.scenario_id)}, ui).path;
     auto loaded = LinkedScript(link, context);
@@ -91,16 +91,6 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
     LoadedScript& script = loaded.value();
     const Placement placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
     if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), placement);
-    if (RecordsAnswers(script.kind) &&
-        (!link.script_url.empty() || !link.embedded_script.empty())) {
-        if (link.HasTargetPosition() || link.in_side_run) {
-            ui.toast_text =
-                raft::LocalizedText(
-                    _("A link to an assignment opens only its page, without any actions."))
-                    .In(ui.settings.language);
-        }
-        link = {.page = link.page, .stops_at_unanswered = true};
-    }
     if (ReturnToTarget(workspace, link, script, context)) {
         NoteJump(ui);
         return Done{};
@@ -128,7 +118,7 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
 std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
     const views::Screen addressed = AddressedScreen(workspace.top().places);
     if (addressed == views::Screen::kStart) return "#";
-    if (addressed == views::Screen::kMockExam) return FormatLink({.opened_screen = addressed});
+    if (IsCourseScreen(addressed)) return FormatLink({.opened_screen = addressed});
     std::string rules =
         FormatLink({.opened_screen = views::Screen::kRules, .changed_rules = ui.changed_rules});
     if (addressed == views::Screen::kRules) return rules;

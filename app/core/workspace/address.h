@@ -10,8 +10,7 @@ namespace app::core {
 
 struct LinkContext {
     // The link leads to a place in the user's own work: a lesson keeps their answers, and an open
-    // run stays open. An assignment (a teacher's own lesson) is not opened beyond its
-    // first unanswered question, whose answer the next page would reveal.
+    // run stays open.
     bool is_for_student = false;
     bool is_revisit = false;  // The link is a result of `AddressOf`, as after Back or a reload.
     bool is_on_top = false;   // As in `views::OpenScenario`.

@@ -6,8 +6,7 @@
 
 namespace app::core {
 
-// Returns the local date, as days since 1970-01-01.
-[[nodiscard]] std::uint32_t Today();
+[[nodiscard]] raft::course::Day Today();
 
 // Adds to `UiState::progress` the answers given and the pages turned since the last call.
 void NoteProgress(const Workspace& workspace, views::UiState& ui);

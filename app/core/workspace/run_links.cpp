@@ -201,15 +201,14 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
     Opening opening{{std::make_unique<Run>(Document({}, nullptr), stops_at_page)}, placement};
     Run& run = *opening.next.run;
-    const std::uint64_t text_hash = TextHashOf(script);
+    const auto left_at = progress.PlaceIn(TextHashOf(script));
     run.Begin(std::move(script));
-    run.lesson().lesson_runner().SetAnswers(progress.AnswersTo(text_hash));
+    run.lesson().lesson_runner().SetAnswers(left_at.answers);
     prepare(run.jobs());
-    if (const std::size_t left_at = progress.PageOf(text_hash);
-        stops_at_page && link.page == 0 && left_at > 1) {
-        run.jobs().ResumeAt(left_at);
+    if (stops_at_page && link.page == 0 && left_at.page > 1) {
+        run.jobs().ResumeAt(left_at.page);
     } else if (stops_at_page) {
-        run.jobs().SeekPage(std::max<std::size_t>(link.page, 1), link.stops_at_unanswered);
+        run.jobs().SeekPage(std::max<std::size_t>(link.page, 1));
     }
     FollowFromPage(run, link.in_side_run ? Link() : link);
     if (link.in_side_run) {

@@ -53,7 +53,7 @@ class Workspace {
     // The run on screen.
     [[nodiscard]] Run& run() const { return *top().run; }
     [[nodiscard]] const OpenRun& top() const { return stack_.back(); }
-    // The run that is shared and scored. That is `run()`, unless it is a scene: then it is the run
+    // The run that is shared and saved. That is `run()`, unless it is a scene: then it is the run
     // that has started the scene.
     [[nodiscard]] Run& saved_run() const;
     // The topmost open run that is neither a side run nor a scene.

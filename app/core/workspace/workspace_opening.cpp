@@ -93,9 +93,9 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     const LoadedScript& script = next.run->script();
     if (!RecordsAnswers(script.kind)) {
         if (page > 0) next.run->jobs().ResumeAt(page);
-    } else if (const std::size_t left_at = progress.PageOf(TextHashOf(script)); left_at > 1) {
-        next.run->lesson().lesson_runner().SetAnswers(progress.AnswersTo(TextHashOf(script)));
-        next.run->jobs().ResumeAt(left_at);
+    } else if (const auto left_at = progress.PlaceIn(TextHashOf(script)); left_at.page > 1) {
+        next.run->lesson().lesson_runner().SetAnswers(left_at.answers);
+        next.run->jobs().ResumeAt(left_at.page);
     }
     Load(std::move(next), placement);
 }

@@ -11,12 +11,12 @@ enum class RunKind : std::uint8_t {
     kLecture,         // A script that begins with a slide.
     kCourseLesson,    // A numbered lesson.
     kOtherLesson,     // A lesson outside the course's sequence, such as a teacher's.
-    kExercise,        // A generated question.
+    kExercise,        // One question or task.
     kCounterexample,  // The steps that the model checker has found.
     kInset,           // The cluster on the start page.
 };
 
-// Whether the student's answers are recorded, so that the run can be resumed and scored.
+// Whether the student's answers are recorded, to resume a lesson or to schedule a review.
 [[nodiscard]] constexpr bool RecordsAnswers(RunKind kind) {
     return kind == RunKind::kCourseLesson || kind == RunKind::kOtherLesson ||
            kind == RunKind::kExercise;

@@ -76,6 +76,29 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
     return true;
 }
 
+// Returns the end of a field's name: ":" for English, and "-zh:" for Chinese.
+std::string FieldSuffix(std::size_t language_index) {
+    return language_index == 0 ? ":" : "-" + std::string(Languages()[language_index]) + ":";
+}
+
+std::vector<ReviewedPage> ReadReviewedPages(const Scenario& lesson) {
+    std::vector<ReviewedPage> pages;
+    std::string_view text = lesson.script_text;
+    for (int number = 1; !text.empty(); ++number) {
+        const std::string_view line = TakeUpTo(text, '\n');
+        if (const auto kind = AfterWord("# generator:", line)) pages.push_back({number, *kind});
+        if (line.starts_with("# review:")) {
+            pages.push_back({number, "lesson-" + lesson.lesson_number + "-" +
+                                         std::to_string(pages.size() + 1)});
+        }
+        for (std::size_t i = 0; i < Languages().size() && !pages.empty(); ++i) {
+            if (const auto introduction = AfterWord("# review" + FieldSuffix(i), line))
+                pages.back().introduction.Write(static_cast<Language>(i), *introduction);
+        }
+    }
+    return pages;
+}
+
 constexpr LessonTopic kLessonTopics[] = {
     {"election", _("Leader election"), "§5.2"},
     {"replication", _("Log replication"), "§5.3"},
@@ -95,7 +118,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     std::string* description = nullptr;  // The description that a continuation line extends.
     const auto parse_translated_field = [&](std::string_view comment) {
         for (std::size_t i = 0; i < descriptions.size(); ++i) {
-            const std::string suffix = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";
+            const std::string suffix = FieldSuffix(i);
             for (const auto& [name, field] : {std::pair{"title", &scenario.title},
                                               {"learned", &scenario.takeaway},
                                               {"in-code", &scenario.coding_advice},
@@ -126,7 +149,24 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     for (std::size_t i = 0; i < descriptions.size(); ++i) {
         scenario.description.Write(static_cast<Language>(i), std::move(descriptions[i]));
     }
+    if (scenario.InCourse()) scenario.reviewed_pages = ReadReviewedPages(scenario);
     return scenario;
+}
+
+std::string_view ExerciseKindIn(std::string_view id) {
+    if (!id.starts_with(kPracticePrefix)) return {};
+    id.remove_prefix(kPracticePrefix.size());
+    return TakeUpTo(id, ':');
+}
+
+PageOfLesson PageOfExercise(std::span<const Scenario> scenarios, std::string_view exercise_id) {
+    const std::string_view kind = ExerciseKindIn(exercise_id);
+    for (const Scenario& lesson : scenarios) {
+        for (const ReviewedPage& page : lesson.reviewed_pages) {
+            if (page.exercise_kind == kind) return {&lesson, &page};
+        }
+    }
+    return {};
 }
 
 RunKind RunKindOf(const Scenario& scenario, const sim::Script& script) {

@@ -22,6 +22,11 @@
 //     # about: A description of one or two sentences, for the scenario list.
 //     # A comment line without a field name continues it.
 //     # about-zh: The same in Chinese.
+//
+// In a built-in lesson, a comment right above a page's last line says how a review asks about it:
+//
+//     # generator: whose-timer   (this kind of exercise is about the page's rule)
+//     # review: A text that replaces the story before the page's question or task (also review-zh).
 #pragma once
 
 #include <cstddef>
@@ -38,6 +43,14 @@ struct Script;
 }  // namespace raft::sim
 
 namespace raft::course {
+
+// A page of a lesson that a review can ask about.
+struct ReviewedPage {
+    int line_number = 0;  // Of the comment that marks it, from 1.
+    // The id of a generator, or else one such as "lesson-4-2" for the page's own question or task.
+    std::string exercise_kind{};
+    LocalizedText introduction{};  // Empty if there is a generator.
+};
 
 // A script and its parsed header comments.
 struct Scenario {
@@ -61,6 +74,7 @@ struct Scenario {
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.
     std::string_view script_text{};      // The whole script. Not owned.
+    std::vector<ReviewedPage> reviewed_pages{};
 
     [[nodiscard]] bool IsBuiltInLecture() const { return id.starts_with("lecture-"); }
     // Returns whether it is in the main sequence of lessons, unlike an alternative such as "1b".
@@ -70,9 +84,18 @@ struct Scenario {
 };
 
 // The scenario id "practice:who-can-win:7:2" is that kind of exercise with seed 7 at level 2. With
-// "practice:who-can-win" the program chooses one to suit the student, and with "practice:" also the
-// kind.
+// "practice:who-can-win" the program chooses one to suit the student.
 constexpr std::string_view kPracticePrefix = "practice:";
+// Returns "who-can-win" for either of those ids, and "" for an id without the prefix.
+[[nodiscard]] std::string_view ExerciseKindIn(std::string_view id);
+
+// The page that teaches the rule of an exercise. Both are null if there is none.
+struct PageOfLesson {
+    const Scenario* lesson = nullptr;
+    const ReviewedPage* page = nullptr;
+};
+[[nodiscard]] PageOfLesson PageOfExercise(std::span<const Scenario> scenarios,
+                                          std::string_view exercise_id);
 
 // The header line that sets `Scenario::opens_complete`.
 constexpr std::string_view kOpensCompleteLine = "# open: complete";

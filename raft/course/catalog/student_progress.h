@@ -1,8 +1,8 @@
 // A student's progress in the course, which all windows and browser tabs share.
 //
 // Each window or tab changes its own copy, and merges the others' copies into it. `Merge` is
-// commutative, associative and idempotent, so the copies converge in any order, and none can undo
-// another's answer. Changes are ordered by a Lamport clock.
+// commutative, associative and idempotent, so the copies converge in any order. Each `time` is from
+// a Lamport clock, which orders the changes whatever the calendar says.
 #pragma once
 
 #include <compare>
@@ -14,43 +14,44 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/course/catalog/answer_record.h"
+#include "raft/course/catalog/saved_answer.h"
 
 namespace raft::course {
 
-// The first attempt at one question or task.
-struct FirstAttempt {
-    std::uint64_t time = 0;
-    // The id of a built-in lesson, or of a kind of exercise as in "practice:who-can-win". Empty for
-    // any other lesson.
-    std::string subject{};
-    // `Fnv1a` of the lesson's script or the generated question. The answer applies only to it.
-    std::uint64_t text_hash = 0;
-    AnswerRecord answer{};
-    std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
-};
-
-struct Tally {
-    std::size_t right_count = 0;
-    std::size_t attempt_count = 0;
-
-    // Whether fewer than two thirds are right.
-    [[nodiscard]] bool is_weak() const { return 3 * right_count < 2 * attempt_count; }
-};
+// A local date, as days since 1970-01-01.
+using Day = std::uint32_t;
 
 struct StudentProgress {
-    static constexpr std::size_t kAttemptsMax = 1000;
+    static constexpr std::size_t kResultsMax = 1000;
     static constexpr std::size_t kPlacesMax = 200;
 
+    // The first answer to an exercise, or the finishing of a lesson.
+    struct Result {
+        std::uint64_t time = 0;
+        Day day = 0;
+        std::string scenario_id{};  // "practice:who-can-win:7:2", or the id of the lesson.
+        bool is_correct = true;     // Always true for a lesson.
+
+        auto operator<=>(const Result&) const = default;
+    };
     // The page of a lesson that the student has turned to last.
     struct Place {
         std::uint64_t time = 0;
         // The id of a lesson of the course. Empty for any other, and for one that the student has
-        // only looked up from another lesson.
+        // only looked up.
         std::string lesson_id{};
         std::size_t page = 0;  // From 1; 0 if the lesson was finished.
+        std::vector<SavedAnswer> answers{};
 
         auto operator<=>(const Place&) const = default;
+    };
+    // The latest review; see raft/course/practice/review.h.
+    struct Review {
+        std::uint64_t time = 0;
+        Day day = 0;                              // When it began.
+        std::vector<std::string> question_ids{};  // As in `Result`.
+
+        auto operator<=>(const Review&) const = default;
     };
     struct Selection {
         std::uint64_t time = 0;
@@ -68,33 +69,29 @@ struct StudentProgress {
         std::vector<std::string> lesson_numbers{};  // As in `MakeMockExam`.
     };
 
-    // Oldest first. Beyond `kAttemptsMax`, the oldest exercises are dropped before any lesson.
-    std::vector<FirstAttempt> attempts{};
+    std::set<Result> results{};             // Beyond `kResultsMax`, the oldest are dropped.
     std::set<std::string> completed_ids{};  // Of finished lessons and opened scenarios.
-    // Keyed by `FirstAttempt::text_hash`. Beyond `kPlacesMax`, the oldest are dropped.
+    // Keyed by `Fnv1a` of the lesson's script. Beyond `kPlacesMax`, the oldest are dropped.
     std::map<std::uint64_t, Place> places{};
+    Review review{};
     Exam exam{};
     std::uint64_t clock = 0;  // At least every `time` above.
 
     // Returns the time of a new change. Call it for every change, so that it gets saved.
     std::uint64_t Tick() { return ++clock; }
-    // Adds an attempt. An earlier attempt at the same item takes precedence, unless it was a skip.
-    void Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer,
-                std::string taught_in_lesson = {});
+    // These two add a result, unless the lesson is finished or the exercise answered already.
+    void FinishLesson(const std::string& lesson_id, Day today);
+    void RecordAnswer(const std::string& exercise_id, bool is_correct, Day today);
     // Stores `place`, unless the lesson already has a more recent one.
     void MergePlace(std::uint64_t text_hash, const Place& place);
     void Merge(const StudentProgress& other);
+
     // Returns the latest place that has a `lesson_id`, where the course continues.
     [[nodiscard]] Place PlaceInCourse() const;
-    // Returns the page at which a lesson was left unfinished, or 0.
-    [[nodiscard]] std::size_t PageOf(std::uint64_t text_hash) const;
-    // Returns the first attempts at the questions and tasks of a lesson.
-    [[nodiscard]] std::vector<AnswerRecord> AnswersTo(std::uint64_t text_hash) const;
-    // Counts the attempts at the version of a lesson that was answered last, or the last ten at a
-    // kind of exercise.
-    [[nodiscard]] Tally TallyOf(std::string_view subject) const;
-    // Returns whether the latest exercise or exam question on this lesson's rule was missed.
-    [[nodiscard]] bool NeedsReview(std::string_view lesson_number) const;
+    // Returns where the lesson with this hash was left. Its page is 0 if it was never opened.
+    [[nodiscard]] Place PlaceIn(std::uint64_t text_hash) const;
+    // Returns null if there is none, as for an exercise that has not been answered.
+    [[nodiscard]] const Result* ResultOf(std::string_view scenario_id) const;
 };
 
 }  // namespace raft::course

@@ -30,6 +30,17 @@ LocalizedText DescribeChoice(const sim::Choice& choice) {
     return list.empty() ? LocalizedText(sim::PrintScreenTargets(choice.targets)) : list;
 }
 
+LocalizedText DescribeTargets(std::span<const Target> targets) {
+    sim::Choice choice;
+    for (const Target& target : targets) {
+        const auto server = static_cast<NodeId>(target.id + 1);
+        if (target.kind == TargetKind::kServer) choice.targets.servers.push_back(server);
+        if (target.kind == TargetKind::kEntry)
+            choice.targets.entries.push_back({server, target.secondary_id});
+    }
+    return choice.targets.empty() ? LocalizedText() : DescribeChoice(choice);
+}
+
 LocalizedText DescribeRightChoices(std::span<const sim::Choice> choices) {
     LocalizedText list;
     for (const sim::Choice& choice : choices) {

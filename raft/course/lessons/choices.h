@@ -16,6 +16,8 @@ namespace raft::course {
 [[nodiscard]] std::vector<sim::Choice> ChoicesAfter(const sim::Script& script, std::size_t line);
 // Returns the text of a choice, or the objects to click: "S1, S2" or "entry 3 of S2".
 [[nodiscard]] LocalizedText DescribeChoice(const sim::Choice& choice);
+// The same for the servers and entries among `targets`. Empty if there are none.
+[[nodiscard]] LocalizedText DescribeTargets(std::span<const Target> targets);
 // Returns the right answer in words: "Yes", "entry 3 of S2", or "S1; S4" if several are right.
 [[nodiscard]] LocalizedText DescribeRightChoices(std::span<const sim::Choice> choices);
 // Names the right choices or objects that an answer has missed. Empty if it has missed none or all

@@ -492,7 +492,7 @@ void LessonRunner::Continue(Run run) {
                    // The student's solution was rewound, and no later page depends on it.
                    (!page.is_finished || (page_index_ + 1 == pages_.size() &&
                                           run.history.position() == page.cursor.position))) {
-            RecordAttempt(std::nullopt, false);
+            NoteAttempt(false);
             if (PlaySolution(run)) return;  // Otherwise the script runs it, and reports any fault.
         }
         if (page_index_ + 1 < pages_.size()) return MoveTo(run, page_index_ + 1);
@@ -505,7 +505,7 @@ void LessonRunner::Continue(Run run) {
 }
 
 void LessonRunner::MarkAnswer(bool is_marked) {
-    if (is_marked) RecordAttempt(std::nullopt, false);
+    if (is_marked) NoteAttempt(false);
     Page& page = current_page();
     page.is_answer_marked = page.is_finished = is_marked;
     page.verdict = is_marked ? Narration::Verdict::kShown : Narration::Verdict::kNone;
@@ -519,7 +519,7 @@ void LessonRunner::ShowAnswer(Run run) {
         pages_[step_page_index].verdict = Narration::Verdict::kNone;  // The student did not choose.
         return;
     }
-    RecordAttempt(std::nullopt, false);
+    NoteAttempt(false);
     state_ = Waiting{};
     selected_targets_.clear();
     const std::size_t question_page_index = page_index_;
@@ -528,9 +528,8 @@ void LessonRunner::ShowAnswer(Run run) {
             selected_choices_[i] =
                 current_page().choices[i].verdict == sim::Choice::Verdict::kRight;
         JudgeSelection(run);
-    } else if (const auto own_choice = RecordOfCurrentPage()->choice_index;
-               own_choice && ChoosesRules(current_page())) {
-        Answer(run, *own_choice);  // The lesson is being resumed.
+    } else if (const SavedAnswer* const own = SavedAnswerOfPage()) {
+        Answer(run, own->choice_index);  // The lesson is being resumed.
     } else {
         Answer(run, RightChoice().value_or(0));
     }
@@ -551,7 +550,7 @@ void LessonRunner::JudgeSelection(Run run) {
         }
     }
     const std::size_t reported_choice = mistakes.empty() ? *RightChoice() : mistakes.front();
-    RecordAttempt(reported_choice, mistakes.empty());
+    NoteAttempt(mistakes.empty());
     page.verdict = mistakes.empty()                     ? Narration::Verdict::kRight
                    : page.chosen_index[reported_choice] ? Narration::Verdict::kWrong
                                                         : Narration::Verdict::kPartlyRight;
@@ -634,10 +633,7 @@ bool LessonRunner::ReturnToPage(Run run, std::size_t number) {
     if (!active() || pages_.empty() || number == 0) return false;
     if (Is<SolutionPlayback>()) RestartTask(run);
     if (pages_.back().kind == Page::Kind::kEnd) number = std::min(number, pages_.size());
-    // The questions of a `be` block exist before the student has reached them.
-    const auto is_open = [this](const Page& page) { return AwaitsFirstAttempt(page); };
-    if (number > pages_.size() || std::ranges::any_of(std::span(pages_).first(number - 1), is_open))
-        return false;
+    if (number > pages_.size()) return false;
     if (number - 1 != page_index_ || Is<Animation>()) JumpTo(run, number - 1);
     return true;
 }
@@ -678,46 +674,6 @@ std::optional<std::size_t> LessonRunner::RightChoice() const {
         [](const sim::Choice& choice) { return choice.verdict == sim::Choice::Verdict::kRight; });
     if (correct_choice == choices.end()) return std::nullopt;
     return static_cast<std::size_t>(correct_choice - choices.begin());
-}
-
-void LessonRunner::Answer(Run run, std::size_t which) {
-    Page& page = current_page();
-    if (!Is<Waiting, Feedback>() || page.kind != Page::Kind::kQuestion ||
-        which >= page.choices.size())
-        return;
-    if (page.is_multi_select) {
-        if (Is<Waiting>()) selected_choices_[which] = !selected_choices_[which];
-        return;
-    }
-    const sim::Choice& choice = page.choices[which];
-    RecordAttempt(which, choice.verdict == sim::Choice::Verdict::kRight);
-    page.clicked_targets = std::exchange(selected_targets_, {});
-    if (ChoosesRules(page)) {
-        page.tried_choices.assign(page.choices.size(), false);
-        page.tried_choices[which] = page.is_finished = true;
-        // A student who came back to change one answer has already given the others.
-        const bool is_revising = pages_.back().kind == Page::Kind::kEnd;
-        return is_revising ? MoveTo(run, pages_.size() - 1) : Continue(run);
-    }
-    page.tried_choices[which] = true;
-    // A scene or the feedback on a button gives the answer away. Only a stray click and an
-    // incomplete selection in the picture get another try: their feedback says where to look.
-    const bool is_stray_click = choice.targets.empty() && !choice.feedback.empty() &&
-                                choice.verdict == sim::Choice::Verdict::kWrong;
-    const bool allows_retry = choice.text.empty() && choice.scene_name.empty() &&
-                              (is_stray_click || choice.verdict == sim::Choice::Verdict::kHalf);
-    page.is_finished =
-        page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
-    page.chosen_index.assign(page.choices.size(), false);
-    page.chosen_index[which] = true;
-    page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
-                   : choice.verdict == sim::Choice::Verdict::kHalf
-                       ? Narration::Verdict::kPartlyRight
-                       : Narration::Verdict::kWrong;
-    // Trying another step is no mistake.
-    if (page.is_step && !page.is_finished) page.verdict = Narration::Verdict::kShown;
-    FollowVerdict(run, std::string(choice.scene_name),
-                  page.played_server ? page.explanation : choice.feedback);
 }
 
 namespace {
@@ -762,6 +718,49 @@ bool SameTargets(const Targets& a, const Targets& b) {
 }
 
 }  // namespace
+
+void LessonRunner::Answer(Run run, std::size_t which) {
+    Page& page = current_page();
+    if (!Is<Waiting, Feedback>() || page.kind != Page::Kind::kQuestion ||
+        which >= page.choices.size())
+        return;
+    if (page.is_multi_select) {
+        if (Is<Waiting>()) selected_choices_[which] = !selected_choices_[which];
+        return;
+    }
+    const sim::Choice& choice = page.choices[which];
+    page.clicked_targets = std::exchange(selected_targets_, {});
+    if (ChoosesRules(page)) {
+        SaveAnswer({.script_line_index = page.end_line, .choice_index = which});
+        page.tried_choices.assign(page.choices.size(), false);
+        page.tried_choices[which] = page.is_finished = true;
+        // A student who came back to change one answer has already given the others.
+        const bool is_revising = pages_.back().kind == Page::Kind::kEnd;
+        return is_revising ? MoveTo(run, pages_.size() - 1) : Continue(run);
+    }
+    page.tried_choices[which] = true;
+    // A scene or the feedback on a button gives the answer away. Only a stray click and an
+    // incomplete selection in the picture get another try: their feedback says where to look.
+    const bool is_stray_click = choice.targets.empty() && !choice.feedback.empty() &&
+                                choice.verdict == sim::Choice::Verdict::kWrong;
+    // A click beside the one log in question is a slip, and no answer.
+    if (!is_stray_click || !OnlyLogOf(page.choices))
+        NoteAttempt(choice.verdict == sim::Choice::Verdict::kRight);
+    const bool allows_retry = choice.text.empty() && choice.scene_name.empty() &&
+                              (is_stray_click || choice.verdict == sim::Choice::Verdict::kHalf);
+    page.is_finished =
+        page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
+    page.chosen_index.assign(page.choices.size(), false);
+    page.chosen_index[which] = true;
+    page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
+                   : choice.verdict == sim::Choice::Verdict::kHalf
+                       ? Narration::Verdict::kPartlyRight
+                       : Narration::Verdict::kWrong;
+    // Trying another step is no mistake.
+    if (page.is_step && !page.is_finished) page.verdict = Narration::Verdict::kShown;
+    FollowVerdict(run, std::string(choice.scene_name),
+                  page.played_server ? page.explanation : choice.feedback);
+}
 
 void LessonRunner::AnswerClicked(Run run) {
     const auto& choices = current_page().choices;
@@ -913,6 +912,8 @@ Narration::JudgedAnswer LessonRunner::JudgedAt(const Page& page) {
     if (page.is_finished && page.verdict != Narration::Verdict::kShown)
         judged.missed_part =
             DescribeMissedPart(page.choices, page.chosen_index, page.clicked_targets);
+    if (page.is_finished && page.verdict == Narration::Verdict::kWrong)
+        judged.clicked_answer = DescribeTargets(page.clicked_targets);
     if (AnsweredByClick(page)) return judged;
     for (std::size_t i = 0; i < page.choices.size(); ++i) {
         const sim::Choice& choice = page.choices[i];
@@ -986,7 +987,6 @@ void LessonRunner::AddPromptTo(Narration& narration) const {
     }
     narration.solution = page.solution;
     if (ended()) narration.chosen_bugs = ChosenBugs();
-    if (ended() && !narration.chosen_bugs) narration.score = ResultSoFar();
     narration.has_more_hints = page.shown_hint_count < page.hints.size();
     narration.allowed_keywords = page.allowed_keywords;
     narration.solution_was_shown = page.solution_was_shown;
@@ -1021,17 +1021,6 @@ bool LessonRunner::DepartsFromRaft() const {
     return std::ranges::any_of(std::span(pages_).first(last + 1), [&](const Page& page) {
         return page.cluster_index == cluster_index_ && page.departs_from_raft;
     });
-}
-
-Narration::Result LessonRunner::ResultSoFar() const {
-    Narration::Result result;
-    bool has_attempted = false;
-    for (const AnswerRecord& record : answers_) {
-        result.attempt_count += 1;
-        result.right_count += record.is_correct ? 1 : 0;
-        has_attempted = has_attempted || record.is_correct || record.choice_index;
-    }
-    return has_attempted ? result : Narration::Result{};
 }
 
 static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
@@ -1427,46 +1416,38 @@ void LessonRunner::CheckTask(const sim::History& history) {
     for (std::size_t i = 0; i < page.failures.size(); ++i) {
         if (!task.failure_watches[i].Holds(history.cluster().simulation())) continue;
         state_ = Feedback{page.failures[i].feedback};
-        return RecordAttempt(std::nullopt, false);
+        return NoteAttempt(false);
     }
     if (!task.goal_watch.Holds(history.cluster().simulation())) return;
     KeepTaskAttempt(history);
     page.solved_cursor = history.cursor();
     page.is_finished = true;
     state_ = Waiting{};
-    RecordAttempt(std::nullopt, true,
-                  sim::ScriptTo(history, history.cursor(), {}, page.cursor.position));
+    NoteAttempt(true);
+    SaveAnswer({.script_line_index = page.end_line,
+                .commands = sim::ScriptTo(history, history.cursor(), {}, page.cursor.position)});
 }
 
 bool LessonRunner::TaskFailed() const {
     return Is<Feedback>() && current_page().kind == Page::Kind::kTask;
 }
 
-const AnswerRecord* LessonRunner::RecordOfCurrentPage() const {
-    const Page& page = current_page();
-    return FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_);
+void LessonRunner::SaveAnswer(SavedAnswer answer) {
+    std::erase_if(answers_, [&](const SavedAnswer& earlier) {
+        return earlier.script_line_index == answer.script_line_index;
+    });
+    answers_.push_back(std::move(answer));
 }
 
-bool LessonRunner::AwaitsFirstAttempt() const {
-    return active() && !pages_.empty() && !Is<Animation>() && AwaitsFirstAttempt(current_page());
-}
-
-bool LessonRunner::AwaitsFirstAttempt(const Page& page) const {
-    return !page.is_step &&
-           (page.kind == Page::Kind::kQuestion || page.kind == Page::Kind::kTask) &&
-           FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_) == nullptr;
-}
-
-void LessonRunner::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
-                                 std::vector<std::string> commands) {
-    if (current_page().is_step || RecordOfCurrentPage() != nullptr) return;
-    answers_.push_back({current_page().end_line, current_page().message_id, current_page().prompt,
-                        choice, is_correct, std::move(commands)});
+const SavedAnswer* LessonRunner::SavedAnswerOfPage() const {
+    const auto saved =
+        std::ranges::find(answers_, current_page().end_line, &SavedAnswer::script_line_index);
+    return saved == answers_.end() ? nullptr : &*saved;
 }
 
 std::vector<std::string> LessonRunner::SavedSolution() const {
-    const AnswerRecord* const saved_record = RecordOfCurrentPage();
-    return saved_record != nullptr ? saved_record->commands : std::vector<std::string>();
+    const SavedAnswer* const saved = SavedAnswerOfPage();
+    return saved != nullptr ? saved->commands : std::vector<std::string>();
 }
 
 std::size_t LessonRunner::TaskActionCount(const sim::History& history) const {

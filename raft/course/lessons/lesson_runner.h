@@ -16,7 +16,7 @@
 #include <variant>
 #include <vector>
 
-#include "raft/course/catalog/answer_record.h"
+#include "raft/course/catalog/saved_answer.h"
 #include "raft/course/lessons/animation_pace.h"
 #include "raft/course/lessons/narration.h"
 #include "raft/protocol/bugs.h"
@@ -29,10 +29,9 @@
 
 namespace raft::course {
 
-// The student's latest attempt at a task. It does not count for the score, but can be restored
-// after a rewind.
+// The student's latest attempt at a task. It can be restored after a rewind.
 struct TaskAttempt {
-    std::size_t script_line_index = 0;    // As in `AnswerRecord`.
+    std::size_t script_line_index = 0;    // As in `SavedAnswer`.
     std::size_t action_count = 0;         // Actions in `commands`; the rest advance time.
     std::vector<std::string> commands{};  // From the start of the task.
 };
@@ -69,8 +68,6 @@ class LessonRunner {
     }
     // Returns whether an unfinished task is waiting for the student.
     [[nodiscard]] bool waits_for_action() const { return Is<OpenTask>(); }
-    // Returns whether the page has a graded question or task that was never attempted.
-    [[nodiscard]] bool AwaitsFirstAttempt() const;
     // Returns whether the student has acted in the unfinished task.
     [[nodiscard]] bool HasTaskActions(const sim::History& history) const;
     // Returns whether `history` is still where the unfinished task began.
@@ -182,10 +179,12 @@ class LessonRunner {
     [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
     // Returns the answer that triggered the current scene, without revealing the right answer.
     [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
-    // Returns the first attempt at each question and task, in the order of answering.
-    [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
-    // Replaces the records by those of an earlier visit.
-    void SetAnswers(std::vector<AnswerRecord> answers) { answers_ = std::move(answers); }
+    // Returns whether the first answer or attempt was right, which is the result of an exercise.
+    // Having the answer or the solution shown is not. Returns nullopt until then.
+    [[nodiscard]] std::optional<bool> was_right_at_first() const { return was_right_at_first_; }
+    [[nodiscard]] const std::vector<SavedAnswer>& answers() const { return answers_; }
+    // Replaces the answers by those of an earlier visit.
+    void SetAnswers(std::vector<SavedAnswer> answers) { answers_ = std::move(answers); }
     // Returns the bugs that the student's answers have selected, in a lesson on choosing rules.
     // Returns nullopt if no question so far chooses a rule.
     [[nodiscard]] std::optional<BugSet> ChosenBugs() const;
@@ -332,7 +331,6 @@ class LessonRunner {
     [[nodiscard]] std::size_t DisplayedPageIndex() const;
     // Like `DisplayedPageIndex`, but during an animation returns the index of its target page.
     [[nodiscard]] std::size_t ShownPageIndex() const;
-    [[nodiscard]] Narration::Result ResultSoFar() const;
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
     // Sets the examples of the new pages from index `first` on. `seen` was displayed last.
@@ -401,12 +399,13 @@ class LessonRunner {
     void AdvanceTask(sim::History& history, Micros real_elapsed);
     // Returns whether the task has failed and its explanation is displayed.
     [[nodiscard]] bool TaskFailed() const;
-    // Records an answer for the current page, unless it already has one.
-    void RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
-                       std::vector<std::string> commands = {});
-    // Returns the first attempt at the current page's question or task, or null.
-    [[nodiscard]] const AnswerRecord* RecordOfCurrentPage() const;
-    [[nodiscard]] bool AwaitsFirstAttempt(const Page& page) const;
+    void NoteAttempt(bool is_right) {
+        if (!was_right_at_first_) was_right_at_first_ = is_right;
+    }
+    // Replaces any earlier answer at the same line.
+    void SaveAnswer(SavedAnswer answer);
+    // Returns null if the current page has none.
+    [[nodiscard]] const SavedAnswer* SavedAnswerOfPage() const;
     // Counts the student's actions between the start of the task and the cursor.
     [[nodiscard]] std::size_t TaskActionCount(const sim::History& history) const;
     // Returns to the start of the task, on a new branch if anything has happened since.
@@ -437,7 +436,8 @@ class LessonRunner {
     // Indexed by choice, in a multiple-selection question.
     std::vector<bool> selected_choices_{};
     std::optional<sim::Script> pending_scene_{};
-    std::vector<AnswerRecord> answers_{};
+    std::optional<bool> was_right_at_first_{};
+    std::vector<SavedAnswer> answers_{};
     std::vector<TaskAttempt> task_attempts_{};
 };
 

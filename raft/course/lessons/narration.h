@@ -71,7 +71,8 @@ struct Narration {
         LocalizedText question{};  // Empty if there is no verdict.
         // The right choices or objects that a multiple selection has missed; may be empty.
         LocalizedText missed_part{};
-        bool allows_retry = false;  // The question is still open.
+        LocalizedText clicked_answer{};  // The servers or entries of a wrong answer; may be empty.
+        bool allows_retry = false;       // The question is still open.
     };
     // A step that the student performs (`act`). Continuing performs it too.
     struct RequestedAction {
@@ -86,12 +87,6 @@ struct Narration {
         // The id of the view that replaces the cluster and the logs, or empty.
         std::string view_id{};
         std::vector<LocalizedText> bullet_points{};  // If there are any, they replace the picture.
-    };
-    // The student's first attempts at questions and tasks. Both are 0 if the student has only
-    // watched. A task is right if it was solved without seeing the solution.
-    struct Result {
-        std::size_t right_count = 0;
-        std::size_t attempt_count = 0;
     };
 
     State state = State::kInactive;
@@ -137,7 +132,7 @@ struct Narration {
     bool is_invitation = false;        // See `sim::Say`.
     bool offers_answer = false;        // The question is still open after a wrong answer.
     bool asks_for_step = false;        // See `sim::Question::is_step`. Continuing skips the choice.
-    bool answer_chooses_rule = false;  // The ungraded answer chooses a rule.
+    bool answer_chooses_rule = false;  // The answer is not judged, but chooses a rule.
     LocalizedText feedback{};
     // In a "be the server" question: the student's server, and the arriving message.
     std::optional<NodeId> played_server{};
@@ -179,7 +174,6 @@ struct Narration {
     std::string paper_section{};  // This and the next three are as in `Scenario`.
     LocalizedText coding_advice{};
     std::string taught_in_lesson{};
-    Result score{};                      // Set at the end.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string next_lesson_id{};        // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.

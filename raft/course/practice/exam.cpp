@@ -20,7 +20,6 @@ bool Covers(const std::vector<std::string>& lesson_numbers, const std::string& n
 
 // Returns the seed of a question whose case is `rule_case`, modulo the number of cases.
 std::uint64_t DrawSeed(Rng& rng, Exercise topic, std::size_t rule_case) {
-    constexpr std::size_t kExerciseSeeds = 1'000'000;  // Short enough to type.
     while (true) {
         const std::uint64_t seed = rng.Below(kExerciseSeeds);
         if (RuleCaseOf(topic, seed) == rule_case % RowOf(topic).rule_case_count) return seed;

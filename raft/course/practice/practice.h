@@ -33,8 +33,8 @@ constexpr std::size_t kExerciseCount = 12;
 // The number of difficulty levels. Higher levels have more servers, more terms and longer logs.
 constexpr std::size_t kLevelCount = 3;
 
-// Lessons and exercises refer to these false beliefs by their codes. A lesson lists one in its
-// "# covers:" header if a student can act on the belief there, and a run refutes it.
+// A lesson lists one of these false beliefs in its "# covers:" header if a student can act on the
+// belief there, and a run refutes it.
 //
 // M1  An entry on a majority is committed, whatever its term.
 // M2  Figure 8 loses a committed entry.
@@ -66,9 +66,8 @@ constexpr std::size_t kLevelCount = 3;
 struct ExerciseSpec {
     const char* id;  // As used in scenario ids: "who-can-win".
     MsgId title;
-    MsgId tested_misconception;       // The misconception that it tests, as a question.
-    MsgId takeaway;                   // The rule, in one sentence.
-    const char* misconception_codes;  // Such as "M8 M12".
+    MsgId tested_misconception;  // The misconception that it tests, as a question.
+    MsgId takeaway;              // The rule, in one sentence.
     // The number of the lesson that teaches the rule; empty if that depends on the question.
     const char* lesson_number;
     // The number of cases that its questions have, such as "the logs conflict" and "the log is too
@@ -87,8 +86,22 @@ struct ExerciseSpec {
 // Returns the case of the question with this seed, at any level, without generating it.
 [[nodiscard]] std::size_t RuleCaseOf(Exercise exercise, std::uint64_t seed);
 
-// Generates the exercise whose `Question::scenario_id` is `id`. The seed and the level are
-// optional, and default to 1 and 2. Returns nullopt for any other id.
+// Random seeds are below this, so that an id is short enough to type.
+constexpr std::uint64_t kExerciseSeeds = 1'000'000;
+
+// The parts of a scenario id such as "practice:who-can-win:7:2".
+struct ExerciseId {
+    std::string kind{};
+    std::uint64_t seed = 1;
+    std::size_t level = 2;
+
+    [[nodiscard]] std::string Text() const;
+};
+// The seed and the level are optional, and the kind need not exist. Returns nullopt for any other
+// id.
+[[nodiscard]] std::optional<ExerciseId> ParseExerciseId(std::string_view id);
+
+// Generates the exercise whose `Question::scenario_id` is `id`, or returns nullopt.
 [[nodiscard]] std::optional<Question> FindQuestion(std::string_view id);
 
 }  // namespace raft::course

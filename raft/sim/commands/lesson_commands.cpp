@@ -207,8 +207,8 @@ constexpr CommandSpec kAskCommand{
     .example = "ask \"Who wins?\"",
     .details =
         _("With all, several choices may be right, and the student must select exactly those.\n"
-          "With step, the student chooses what the script does next. That is not graded, and a\n"
-          "wrong choice allows another try.\n"
+          "With step, the student chooses what the script does next, and a wrong choice allows\n"
+          "another try.\n"
           "With about commit, the picture omits the commit marks, unless show names commit."),
     .forms = {Form<AskArguments>()},
 };
@@ -259,7 +259,7 @@ constexpr ArgumentType<Choice> kGradeArg{
         }
         choice.injected_bug = ReadBug(reader);
         choice.verdict = Choice::Verdict::kWrong;
-        reader.TakeEnd();  // An ungraded choice has neither a scene nor feedback.
+        reader.TakeEnd();  // A choice of a rule has neither a scene nor feedback.
     },
     [](const Choice& choice) {
         return choice.injected_bug ? std::string("breaks ") + BugName(*choice.injected_bug)
@@ -332,9 +332,7 @@ constexpr CommandSpec kActCommand{
     .description =
         _("Asks the student to perform the action on the next line, and marks its target."),
     .example = "act \"Crash the leader, S3.\"",
-    .details =
-        _("Continue performs the action too. The step is not graded, and videos and exported "
-          "slides omit its text."),
+    .details = _("Continue performs the action too. Videos and exported slides omit its text."),
     .forms = {Form<TextArgument<ActionPrompt>>()},
 };
 

@@ -109,7 +109,7 @@ struct Question {
     LocalizedText text{};
     // Several choices may be right; the student must select exactly those.
     bool is_multi_select = false;
-    // The student chooses the script's next step, with any number of tries and without a grade.
+    // The student chooses the script's next step, with any number of tries.
     bool is_step = false;
     std::vector<ScreenPart> subjects{};  // As in `Say`.
 
@@ -129,7 +129,7 @@ struct Choice {
     Verdict verdict = Verdict::kRight;
     std::string scene_name{};  // Name of the scene played when it is chosen; empty for none.
     LocalizedText feedback{};  // Feedback shown when it is chosen; may be empty.
-    // If set, the choice is not graded. It injects this bug into the student's own version of Raft.
+    // If set, the choice is not judged. It injects this bug into the student's own version of Raft.
     std::optional<Bug> injected_bug{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
@@ -150,8 +150,8 @@ struct Task {
     bool operator==(const Task&) const = default;
 };
 
-// `act "TEXT"`: asks the student to perform the action on the next line. It is not graded, and
-// emits no event, since an instruction has no place in the record of a run.
+// `act "TEXT"`: asks the student to perform the action on the next line. It emits
+// no event, since an instruction has no place in the record of a run.
 struct ActionPrompt {
     LocalizedText text{};
 

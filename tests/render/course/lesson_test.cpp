@@ -149,22 +149,14 @@ TEST_CASE("lesson: a note on the run does not resize the picture, and the course
     CHECK_FALSE(counterexample.ShowsText("forget-vote"));
 }
 
-TEST_CASE("lesson: the last page has the cluster, the source of the rule and the result") {
+TEST_CASE("lesson: the last page has the cluster and the source of the rule") {
     Lesson lesson(State::kEnded);
     CHECK(lesson.ShowsText("You have reached the end."));
     lesson.app_state.narration.takeaway = raft::LocalizedText("A majority elects the leader.");
     lesson.app_state.narration.paper_section = "dissertation 3.4";
-    lesson.app_state.narration.score = {.right_count = 3, .attempt_count = 4};
     lesson.Show();
     CHECK(lesson.ShowsText("What you have learned (Ongaro's dissertation, 3.4)"));
-    CHECK(lesson.ShowsText("Right at the first attempt: 3 of 4"));
     CHECK(lesson.ShowsText("S5"));
-    // The list of lessons counts the answers of an earlier visit, so this page does too.
-    lesson.app_state.script_path_or_id = "first";
-    for (std::size_t line = 1; line <= 4; ++line)
-        lesson.ui.progress.Record("first", 1, {.script_line_index = line, .choice_index = 0});
-    lesson.Show();
-    CHECK(lesson.ShowsText("Right at the first attempt: 0 of 4"));
 }
 
 TEST_CASE("lesson: choosing a task's option restarts the task with that option") {

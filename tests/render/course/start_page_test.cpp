@@ -22,7 +22,8 @@ const std::vector<raft::course::Scenario> kScenarios{
      .title = raft::LocalizedText("A first election"),
      .lesson_number = "1",
      .topic_id = "election",
-     .is_core = true},
+     .is_core = true,
+     .reviewed_pages = {{1, "who-can-win"}}},
     {.id = "second",
      .title = raft::LocalizedText("A split vote"),
      .lesson_number = "2",
@@ -72,10 +73,9 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
 TEST_CASE("start page: it offers the lessons, the sandbox and the lectures, and folds the rest") {
     StartScreen start;
     for (const char* text : {"Start the course", "Open the sandbox", "Lectures", "Leader election",
-                             "1. A first election", "2. A split vote"})
+                             "1. A first election", "2. A split vote", "Mock exam"})
         CHECK(start.ShowsText(text));
-    for (const char* text : {"Mock exam", "State editor", "Raft, part 1"})
-        CHECK_FALSE(start.ShowsText(text));
+    for (const char* text : {"State editor", "Raft, part 1"}) CHECK_FALSE(start.ShowsText(text));
     start.ClickRow("Lectures");
     CHECK(start.ClickRow("lecture-1") == Intents{OpenScenario{"lecture-1"}});
 }
@@ -119,8 +119,8 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
     StartScreen start;
     CHECK(start.ShowsText("Core 1. A first election"));
     start.ui.progress.completed_ids = {"first"};
-    // Past the three buttons, the search field and the first lesson.
-    for (int i = 0; i < 6; ++i) start.Press(ImGuiKey_DownArrow);
+    // Past the buttons, the links, the search field and the first lesson.
+    for (int i = 0; i < 10; ++i) start.Press(ImGuiKey_DownArrow);
     CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     CHECK(start.place().screen == Screen::kRun);
@@ -129,16 +129,12 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
     CHECK(start.ClickRow("first") == Intents{OpenScenario{"first"}});
 }
 
-TEST_CASE("start page: a lesson shows its first attempts") {
+TEST_CASE("start page: a lesson that was left is begun") {
     StartScreen start;
-    start.ui.progress.completed_ids = {"first", "second"};
-    for (std::size_t line = 1; line <= 3; ++line) {
-        start.ui.progress.Record("first", 1, {.script_line_index = line, .choice_index = 0});
-        start.ui.progress.Record("second", 2, {.script_line_index = line, .is_correct = true});
-    }
+    CHECK_FALSE(start.ShowsText("Begun"));
+    start.ui.progress.MergePlace(7, {1, "second", 4});
     start.Frame();
-    CHECK(start.ShowsText("0 of 3 right at first"));
-    CHECK(start.ShowsText("3 of 3 right at first"));
+    CHECK(start.ShowsText("Begun"));
 }
 
 TEST_CASE("start page: the course is continued after any lesson, even if the first is not done") {
@@ -148,17 +144,20 @@ TEST_CASE("start page: the course is continued after any lesson, even if the fir
     CHECK(start.ShowsText("Continue the course"));
 }
 
-TEST_CASE("start page: a missed question marks its lesson, and mixed practice starts with it") {
+TEST_CASE("start page: exercises are open to all, and a review is offered when it is due") {
     StartScreen start;
-    start.ui.progress.completed_ids = {"first"};
-    start.ui.progress.Record("practice:is-it-done", 1, {}, "1");
+    CHECK_FALSE(start.ShowsText("Review"));
+    start.ClickRow("Exercises");
+    CHECK(start.ClickRow("Who can be elected?") == Intents{OpenScenario{"practice:who-can-win"}});
+    start.Open(Screen::kStart);
+    start.ui.progress.FinishLesson("first", start.ui.today);
     start.Frame();
-    CHECK(start.ShowsText("To review"));
-    start.ui.progress.Record("practice:who-can-win", 2, {.is_correct = true}, "1");
+    CHECK(start.ShowsText("Review early"));
+    start.ui.today += 1;
     start.Frame();
-    CHECK_FALSE(start.ShowsText("To review"));
-    for (const char* const fold : {"Practice", "Exercises"}) start.ClickRow(fold);
-    CHECK(start.ClickRow("practice:") == Intents{OpenScenario{"practice:is-it-done"}});
+    CHECK(start.ShowsText("Review: 1 question"));
+    const Intents intents = start.ClickRow("review");
+    CHECK(intents == Intents{OpenScenario{start.ui.progress.review.question_ids.at(0)}});
 }
 
 TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it") {

@@ -470,7 +470,7 @@ TEST_CASE("lessons: a page that changes an option of the protocol says so") {
     }
 }
 
-TEST_CASE("lessons: doing nothing earns no credit in any task") {
+TEST_CASE("lessons: doing nothing solves no task") {
     std::vector<std::string> ids;
     for (const raft::course::Scenario& lesson : Lessons()) ids.push_back(lesson.id);
     for (const char* const level : {"1", "2", "3"})
@@ -491,13 +491,13 @@ TEST_CASE("lessons: doing nothing earns no credit in any task") {
             CHECK(workspace.run().narration().state != State::kTaskDone);
             Want(workspace, Navigation::kRetry);
         }
-        const auto& answers = workspace.run().lesson().lesson_runner().answers();
-        CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
+        for (const auto& answer : workspace.run().lesson().lesson_runner().answers())
+            CHECK(answer.commands.empty());
     }
     CHECK(task_count > 30);
 }
 
-TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and keeps the credit") {
+TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and stays right") {
     core::Workspace workspace = Told("lesson-03-terms");
     while (workspace.run().narration().state != State::kQuestion)
         Want(workspace, Navigation::kNext);
@@ -515,7 +515,6 @@ TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and kee
         CHECK(StateOf(workspace.run().cluster()) == state);
     }
     CHECK(workspace.run().narration().offered_wrong_answer.empty());
-    CHECK(workspace.run().lesson().lesson_runner().answers().back().is_correct);
 }
 
 TEST_CASE("lessons: the number of pages is known from the first page on") {
@@ -697,41 +696,14 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
     CHECK(ways >= Scaled(20));
 }
 
-TEST_CASE("lessons: first answers and shown solutions are recorded") {
-    core::Workspace workspace = Told("lesson-01-leader-election");
-    const auto& answered = workspace.saved_run().lesson().lesson_runner().answers();
-    Want(workspace, Navigation::kNext);
-    workspace.AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
-    Settle(workspace);
-    Want(workspace, Navigation::kNext);
-    GoOnToTask(workspace);
-    workspace.Apply(views::RunCommandText{"isolate S1"});
-    PlayFor(workspace, 20 * kSecond);
-    CHECK(workspace.saved_run().narration().text.english().ends_with("heartbeats simply stop."));
-    while (!workspace.run().narration().prompt.english().starts_with("We crash S3"))
-        Want(workspace, Navigation::kNext);
-    workspace.Apply(views::GiveAnswer{1});
-    REQUIRE(answered.size() == 5);
-    CHECK(answered[0].is_correct);
-    CHECK_FALSE(answered[1].choice_index.has_value());
-    CHECK_FALSE(answered[1].is_correct);
-    CHECK(answered[2].is_correct);
-    CHECK(answered[4].choice_index == 1);
-    CHECK_FALSE(answered[4].is_correct);
-}
-
-TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterwards") {
-    core::Workspace workspace = Told("lesson-08-election-restriction");
-    while (workspace.saved_run().narration().state != State::kTask)
-        Want(workspace, Navigation::kNext);
+TEST_CASE("lessons: a skipped task is missed, even if it is solved afterwards") {
+    core::Workspace workspace = Told("practice:lesson-1-1");
     Want(workspace, Navigation::kNext);
     Want(workspace, Navigation::kRetry);
-    for (const char* command : {"restart S2", "timeout S1"})
-        workspace.Apply(views::RunCommandText{command});
+    workspace.Apply(views::RunCommandText{"isolate S1"});
     PlayFor(workspace, 10 * kSecond);
     REQUIRE(workspace.saved_run().narration().state == State::kTaskDone);
-    const auto& answers = workspace.saved_run().lesson().lesson_runner().answers();
-    CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
+    CHECK(workspace.saved_run().lesson().lesson_runner().was_right_at_first() == false);
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
@@ -865,12 +837,14 @@ TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") 
     for (const char* name : {"practice:who-can-win:5", "practice:old-leader-commits:2:3"}) {
         core::Workspace workspace = Told(name);
         GoOnToEnd(workspace);
-        CHECK(workspace.saved_run().narration().next_lesson_id == raft::course::kPracticePrefix);
+        CHECK(workspace.saved_run().narration().next_lesson_id ==
+              std::string(name).substr(0, std::string(name).find(':', 9)));
     }
     CHECK(core::LoadScript("practice:who-can-win").ok());
     for (const char* name :
-         {"practice:no-such-kind", "practice:who-can-win:x", "practice:who-can-win:1:x",
-          "practice:who-can-win:1:0", "practice:who-can-win:1:4", "practice:who-can-win:1:2:3"}) {
+         {"practice:", "practice:lesson-1-99", "practice:lesson-1-1:x", "practice:no-such-kind",
+          "practice:who-can-win:x", "practice:who-can-win:1:x", "practice:who-can-win:1:0",
+          "practice:who-can-win:1:4", "practice:who-can-win:1:2:3"}) {
         CAPTURE(std::string(name));
         CHECK_FALSE(core::LoadScript(name).ok());
     }

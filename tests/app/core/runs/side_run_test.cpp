@@ -162,8 +162,6 @@ Walk WalkThrough(const std::string& id, Way way) {
         FinishAnimation(workspace);
     }
     CHECK_FALSE(workspace.saved_run().document().script_problem());
-    for (const auto& answer : workspace.saved_run().lesson().lesson_runner().answers())
-        walk.pages.push_back(answer.prompt.english());
     return walk;
 }
 
@@ -193,7 +191,7 @@ TEST_CASE("act: it must be followed by an action, outside a task") {
     CHECK(error_of("act \"\"\ncrash S1\n").ends_with("this text is empty"));
 }
 
-TEST_CASE("act: it shares a page with the text before it, is not graded, and emits no event") {
+TEST_CASE("act: it shares a page with the text before it, and emits no event") {
     Workspace workspace =
         LessonOf("say \"S1 leads.\"\nact \"Crash S1.\"\ncrash S1\nrun 50ms\nsay \"Gone.\"\n");
     const Narration page = workspace.saved_run().narration();
@@ -206,7 +204,6 @@ TEST_CASE("act: it shares a page with the text before it, is not graded, and emi
     Type(workspace, "crash S1");
     FinishAnimation(workspace);
     CHECK(workspace.saved_run().narration().text.english() == "Gone.");
-    CHECK(workspace.saved_run().lesson().lesson_runner().answers().empty());
     CHECK_FALSE(workspace.saved_run().document().modified());
     CHECK(Joined(EventsOf(workspace)).find("Crash S1.") == std::string::npos);
     Request(workspace, Navigation::kBack);

@@ -38,9 +38,10 @@ UiState Unusual() {
     ui.settings.last_shown = "0 3 my lecture.raft";
     raft::course::StudentProgress& progress = ui.progress;
     progress.completed_ids = {"figure-8"};
-    progress.Record("lesson-01", ~0ULL, {7, 2, raft::LocalizedText("Who?"), 1, false});
-    progress.Record("lesson-01", ~0ULL, {.is_correct = true, .commands = {"crash S1"}}, "7");
-    progress.MergePlace(~0ULL, {progress.Tick(), "lesson-01", 4});
+    progress.FinishLesson("lesson-01", 20'000);
+    progress.RecordAnswer("practice:who-can-win:7:2", false, 20'001);
+    progress.review = {progress.Tick(), 20'001, {"practice:who-can-win:7:2"}};
+    progress.MergePlace(~0ULL, {progress.Tick(), "lesson-01", 4, {{7, 1}, {9, 0, {"crash S1"}}}});
     progress.MergePlace(1, {progress.Tick(), "", 2});
     progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0, {"7"}};
     return ui;
@@ -60,6 +61,8 @@ TEST_CASE("settings: every value round-trips through text") {
     CHECK(ui.settings.custom_server_positions == unusual.settings.custom_server_positions);
     CHECK(ui.settings.last_shown == unusual.settings.last_shown);
     CHECK(ui.progress.places == unusual.progress.places);
+    CHECK(ui.progress.results == unusual.progress.results);
+    CHECK(ui.progress.review == unusual.progress.review);
 }
 
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
@@ -112,21 +115,21 @@ TEST_CASE("settings file: two windows keep each other's answers") {
     const std::string path = folder.At("settings.json");
     for (const char* const lesson : {"first", "second"}) {
         UiState ui;  // Each has started before the other saved.
-        ui.progress.Record(lesson, raft::Fnv1a(lesson), {.is_correct = true});
+        ui.progress.FinishLesson(lesson, 1);
         core::SettingsFile(path).Flush(ui);
     }
     UiState ui;
     REQUIRE(core::SettingsFile(path).Load(ui));
-    CHECK(ui.progress.attempts.size() == 2);
+    CHECK(ui.progress.results.size() == 2);
 }
 
-TEST_CASE("settings: copies of the progress converge in any order, and keep the first answers") {
+TEST_CASE("settings: copies of the progress converge in any order, and keep all results") {
     using raft::course::StudentProgress;
     raft::Rng random(1);
     const auto text_of = [](StudentProgress progress) { return core::MergeProgress(progress, ""); };
     for (int round = 0; round < 200; ++round) {
         std::array<StudentProgress, 3> tabs;
-        std::set<std::uint64_t> answered;
+        std::set<StudentProgress::Result> results;
         std::map<std::uint64_t, StudentProgress::Place> latest_places;
         for (int step = 0; step < 30; ++step) {
             StudentProgress& tab = tabs.at(random.Below(3));
@@ -134,12 +137,10 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep the 
             if (random.OneIn(3)) {
                 (void)core::MergeProgress(tab, text_of(tabs.at(random.Below(3))));
             } else if (random.OneIn(2)) {
-                const auto before = tab.attempts;
-                tab.Record("lesson", item, {.choice_index = 0, .is_correct = random.OneIn(2)});
-                CHECK(std::ranges::equal(before, std::span(tab.attempts).first(before.size()), {},
-                                         &raft::course::FirstAttempt::time,
-                                         &raft::course::FirstAttempt::time));
-                answered.insert(item);
+                tab.RecordAnswer(std::to_string(item), random.OneIn(2), random.OneIn(2) ? 1 : 2);
+                results.insert(*tab.ResultOf(std::to_string(item)));
+            } else if (random.OneIn(8)) {
+                tab.review = {tab.Tick(), 1, {std::to_string(item)}};
             } else if (random.OneIn(8)) {
                 tab.exam = {tab.Tick(), item};
             } else {
@@ -158,23 +159,20 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep the 
         }
         CHECK(text_of(forward) == text_of(backward));
         CHECK(core::MergeProgress(forward, text_of(tabs[1])) == text_of(backward));
-        CHECK(forward.attempts.size() == answered.size());
+        CHECK(forward.results == results);
         CHECK(forward.places == latest_places);
     }
 }
 
-TEST_CASE("settings: the progress is bounded, and exercises do not push out lessons") {
+TEST_CASE("settings: the progress is bounded, and a lesson stays finished") {
     raft::course::StudentProgress progress;
-    progress.Record("lesson", 0, {});
-    progress.Record("lesson", 0, {.choice_index = 1, .is_correct = true});  // It replaces the skip.
-    raft::course::StudentProgress exercises;
-    for (std::uint64_t i = 1; i < 1200; ++i)
-        exercises.attempts.push_back({10 + i, "practice:a", i, {.is_correct = i > 1195}});
-    progress.Merge(exercises);
-    CHECK(progress.attempts.size() == raft::course::StudentProgress::kAttemptsMax);
-    CHECK(progress.TallyOf("lesson").right_count == 1);
-    CHECK(progress.TallyOf("practice:a").attempt_count == 10);
-    CHECK(progress.TallyOf("practice:a").right_count == 4);
+    progress.FinishLesson("lesson", 1);
+    const raft::course::StudentProgress earlier = progress;
+    for (int i = 0; i < 1200; ++i) progress.RecordAnswer(std::to_string(i), true, 1);
+    progress.Merge(earlier);
+    CHECK(progress.results.size() == raft::course::StudentProgress::kResultsMax);
+    CHECK(progress.ResultOf("1199") != nullptr);
+    CHECK(progress.completed_ids.contains("lesson"));
 }
 
 TEST_CASE("settings: copies of the progress keep the latest places, in any order") {
@@ -190,9 +188,9 @@ TEST_CASE("settings: copies of the progress keep the latest places, in any order
     backward.Merge(tabs[0]);
     CHECK(forward.places == backward.places);
     CHECK(forward.places.size() == StudentProgress::kPlacesMax);
-    CHECK(forward.PageOf(1) == 7);
-    CHECK(forward.PageOf(51) == 0);
-    CHECK(forward.PageOf(52) == 2);
+    CHECK(forward.PlaceIn(1).page == 7);
+    CHECK(forward.PlaceIn(51).page == 0);
+    CHECK(forward.PlaceIn(52).page == 2);
     CHECK(forward.PlaceInCourse().lesson_id == "in-course");
 }
 
@@ -265,8 +263,8 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
     CHECK(restarted.settings.link_base_url == "https://example.org/");
     CHECK(restarted.settings.reduced_motion);
-    CHECK(restarted.progress.PageOf(1) == 2);
-    CHECK(restarted.progress.PageOf(2) == 3);
+    CHECK(restarted.progress.PlaceIn(1).page == 2);
+    CHECK(restarted.progress.PlaceIn(2).page == 3);
 }
 
 }  // namespace app::settings_test

@@ -17,7 +17,7 @@ namespace app::lesson_progress_test {
 
 namespace {
 
-using raft::course::AnswerRecord;
+using raft::course::SavedAnswer;
 using raft::sim::kSecond;
 using views::PageRequest;
 using Navigation = PageRequest::Kind;
@@ -87,11 +87,8 @@ class Student {
         return workspace_->run().narration();
     }
     [[nodiscard]] std::string state() const { return StateOf(workspace_->run().cluster()); }
-    [[nodiscard]] const std::vector<AnswerRecord>& answers() const {
+    [[nodiscard]] const std::vector<SavedAnswer>& answers() const {
         return workspace_->run().lesson().lesson_runner().answers();
-    }
-    [[nodiscard]] std::vector<AnswerRecord> saved_answers() const {
-        return ui_.progress.AnswersTo(TextHashOf(workspace_->run().script()));
     }
 
   private:
@@ -112,7 +109,7 @@ class Student {
 
 }  // namespace
 
-TEST_CASE("lesson progress: a lesson resumes with its answers, and its open task starts again") {
+TEST_CASE("lesson progress: a lesson resumes at its page, and its open task starts again") {
     Student student;
     student.Answer(0);
     student.ReadOn(State::kTask);
@@ -125,8 +122,6 @@ TEST_CASE("lesson progress: a lesson resumes with its answers, and its open task
     CHECK(student.narration().page == page);
     CHECK(student.narration().prompt.english() == "Make S1 the leader again.");
     CHECK(student.state() == start_of_task);
-    REQUIRE(student.answers().size() == 1);
-    CHECK(student.answers()[0].choice_index == 0);
     student.Type("timeout S1");
     student.Wait(5 * kSecond);
     CHECK(student.narration().state == State::kTaskDone);
@@ -141,6 +136,10 @@ TEST_CASE("lesson progress: a lesson resumes with its answers, and its open task
 TEST_CASE("lesson progress: a solved task resumes as solved") {
     Student student;
     student.ReadOn(State::kTask);
+    // Of two solutions, the later one is kept.
+    student.Type("timeout S1");
+    student.Wait(5 * kSecond);
+    student.Apply(PageRequest{Navigation::kRetry});
     student.Type("pause S3");
     student.Type("timeout S1");
     student.Wait(5 * kSecond);
@@ -194,31 +193,8 @@ TEST_CASE("lesson progress: after a side run, the lesson resumes and the run is 
 
     student.RestartProgram();
     CHECK(student.narration().page == page);
-    CHECK(student.answers().size() == 1);
     student.Apply(views::ResumeRun{student.workspace().autosaves().List().at(0).id});
     CHECK(student.state() == side_run);
-}
-
-TEST_CASE("lesson progress: first answers and own actions count, and shown solutions do not") {
-    // If `commands` is empty, the program shows the solution.
-    const auto first_attempts = [](std::size_t choice_index, const Lines& commands) {
-        Student student;
-        student.Answer(choice_index);
-        student.ReadOn(State::kTask);
-        for (const std::string& command : commands) {
-            if (student.narration().state != State::kTask) break;
-            student.Type(command);
-            student.Wait(5 * kSecond);
-        }
-        student.ReadOn(State::kEnded);
-        const std::vector<AnswerRecord> saved = student.saved_answers();
-        REQUIRE(saved.size() == 2);
-        return std::pair(saved[0].is_correct, saved[1].is_correct);
-    };
-    CHECK(first_attempts(1, {"timeout S1"}) == std::pair(true, true));
-    CHECK(first_attempts(0, {"pause S3", "timeout S1", "resume S3"}) == std::pair(false, true));
-    CHECK(first_attempts(1, {}) == std::pair(true, false));
-    CHECK(Student().saved_answers().empty());
 }
 
 TEST_CASE("lesson progress: an edited lesson is reloaded at the same page") {
@@ -237,18 +213,6 @@ TEST_CASE("lesson progress: a lesson whose text has changed since starts from it
     student.RestartProgram();
     CHECK(student.narration().text.english() == "S1 leads three servers.");
     CHECK(student.answers().empty());
-}
-
-TEST_CASE("lesson progress: answers to generated questions are saved") {
-    Student student(
-        "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
-        "say \"That was all.\"\n");
-    student.ReadOn(State::kEnded);
-    const std::vector<AnswerRecord> answers = student.answers();
-    REQUIRE(answers.size() >= 2);
-    student.RestartProgram();
-    const std::vector<AnswerRecord> saved = student.saved_answers();
-    for (const auto& answer : answers) CHECK(FirstAnswerTo(answer, saved) != nullptr);
 }
 
 }  // namespace app::lesson_progress_test

@@ -82,8 +82,7 @@ TEST_CASE("lesson runner: a question with several right choices needs exactly th
         }
         CHECK(student.lesson_runner.CurrentNarration().judged_answer.correct_answer.english() ==
               "S1; S3");
-        CHECK(student.lesson_runner.answers().front().is_correct ==
-              (judged.verdict == Verdict::kRight));
+        CHECK(student.lesson_runner.was_right_at_first() == (judged.verdict == Verdict::kRight));
         return judged.verdict;
     };
     CHECK(verdict({2, 0}) == Verdict::kRight);
@@ -100,10 +99,7 @@ TEST_CASE("lesson runner: a question with several right choices needs exactly th
 TEST_CASE("lesson runner: a missed choice is recorded as wrong") {
     Student student(kWhoCanWin);
     student.Select({0});
-    const auto& answered = student.lesson_runner.answers();
-    REQUIRE(answered.size() == 1);
-    CHECK_FALSE(answered.front().is_correct);
-    CHECK(answered.front().choice_index.has_value());
+    CHECK(student.lesson_runner.was_right_at_first() == false);
 }
 
 TEST_CASE(
@@ -121,12 +117,11 @@ TEST_CASE(
     }
 }
 
-TEST_CASE("lesson runner: the right step is confirmed at the first try, but not graded") {
+TEST_CASE("lesson runner: the right step is confirmed at the first try") {
     Student student("ask \"Which?\" step\nchoice \"A\" wrong\nchoice \"B\" right\nsay \"So.\"\n");
     student.lesson_runner.Answer(student.run(), 1);
     CHECK(student.lesson_runner.CurrentNarration().judged_answer.verdict ==
           Narration::Verdict::kRight);
-    CHECK(student.lesson_runner.answers().empty());
 }
 
 TEST_CASE("lesson runner: after a stray click, the question is asked again") {
@@ -143,10 +138,21 @@ TEST_CASE("lesson runner: only the kind of object that is asked for counts as an
     const std::string other = "choice other wrong says \"No.\"\n";
     Student entries("put x 1\nrun 50ms\nask \"Which entry?\"\nchoice log S1 1 right\n" + other);
     entries.lesson_runner.AnswerByClick(entries.run(), kServer);
-    CHECK(entries.lesson_runner.answers().empty());
+    CHECK(!entries.lesson_runner.was_right_at_first().has_value());
     Student servers("put x 1\nrun 50ms\nask \"Which server?\"\nchoice S1 right\n" + other);
     servers.lesson_runner.AnswerByClick(servers.run(), kEntry);
-    CHECK(servers.lesson_runner.answers().at(0).is_correct);
+    CHECK(servers.lesson_runner.was_right_at_first() == true);
+}
+
+TEST_CASE("lesson runner: a click in another log is no attempt, and a wrong one is named") {
+    Student student(
+        "put x 1\nput x 2\nrun 50ms\nask \"Which entry?\"\nchoice log S1 1 right\n"
+        "choice log S1 2 wrong says \"No.\"\nchoice other wrong says \"Click in S1's log.\"\n");
+    student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kEntry, 1, 1});
+    CHECK_FALSE(student.lesson_runner.was_right_at_first().has_value());
+    student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kEntry, 0, 2});
+    CHECK(student.lesson_runner.was_right_at_first() == false);
+    CHECK(student.lesson_runner.judged_answer().clicked_answer.english() == "entry 2 of S1");
 }
 
 TEST_CASE("lesson runner: feedback marks the wrong picks, and a partly right choice as such") {
@@ -176,13 +182,13 @@ TEST_CASE(
                          "put y 1 as C2", "run 1s"}));
 }
 
-TEST_CASE("lesson runner: after a wrong click and Back, the right click is graded") {
+TEST_CASE("lesson runner: after a wrong click and Back, the right click is judged") {
     Student student("ask \"Who leads?\"\nchoice S1 right\nchoice S2 wrong says \"Not S2.\"\n");
     student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, 1, 0});
     student.lesson_runner.GoBack(student.run());
     CHECK(student.lesson_runner.AnswerByClick(student.run(), {TargetKind::kServer, 0, 0}));
     CHECK(student.lesson_runner.CurrentNarration().judged_answer.verdict == Verdict::kRight);
-    CHECK_FALSE(student.lesson_runner.answers().front().is_correct);
+    CHECK(student.lesson_runner.was_right_at_first() == false);
 }
 
 TEST_CASE(
@@ -269,7 +275,7 @@ TEST_CASE(
     CHECK(done.hints.empty());
 }
 
-TEST_CASE("lesson runner: a lesson ends with its main picture and the student's result") {
+TEST_CASE("lesson runner: a lesson ends with its main picture") {
     Student student(std::string("show ring\n") + kWhoCanWin + "cluster 3\nshow logs\n" +
                     "task \"Crash S1.\" until S1 crashed\ncrash S1\ndone\n");
     student.Select({0, 2});
@@ -277,8 +283,6 @@ TEST_CASE("lesson runner: a lesson ends with its main picture and the student's 
     const Narration end = student.lesson_runner.CurrentNarration();
     CHECK(student.history.cluster().servers().size() == 5);
     CHECK(end.visible_parts == std::vector{sim::ScreenPart::kRing});
-    CHECK(end.score.attempt_count == 2);
-    CHECK(end.score.right_count == 1);
     student.lesson_runner.GoBack(student.run());
     CHECK(student.history.cluster().servers().size() == 3);
 }
