@@ -323,7 +323,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     if (resumes && state.contains("link")) {
         // A reader who has answered gets their answers back.
         app::core::OpenLink(workspace, ui, state.value("link", ""),
-                            {.is_for_student = !ui.progress.attempts.empty(),
+                            {.is_for_student = !ui.progress.places.empty(),
                              .downloaded_path = launch.downloaded_path});
     } else if (!address.empty()) {
         OpenLink(address, false);
