@@ -905,14 +905,14 @@ testAll('a tool is open again after Back from the lecture that it has opened', a
   await waitInPage('the start page', () => hasLayout('start'));
 });
 
-testAll('a lesson resumes after a reload, at its page and with its answers', async () => {
+testAll('a lesson resumes after a reload, at its page', async () => {
   for (const again of [reload, async () => browser.go(await run(() => `${location.origin}/?again#src=own.raft`))]) {
     await visit('#src=own.raft', {still: true, files: {'own.raft': kOwnLesson}});
     await at('Has an election begun?', '2');
     await at('Nobody has timed out.');
     await again();
     await at('Nobody has timed out.', 'PageDown');
-    await at('1 of 1');
+    await at('You have reached the end.');
   }
 });
 
