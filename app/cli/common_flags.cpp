@@ -309,20 +309,23 @@ void AddBreakFlag(CommandLine& args, raft::BugSet& bugs) {
 
 // ---- Dividing work ----
 
-void AddParallelFlags(CommandLine& args, SeedOptions& options) {
+void AddJobsFlag(CommandLine& args, SeedOptions& options) {
     args.Add("--jobs", CountSyntax(0, kJobsMax, "4"), options.thread_count,
              _("Number of parallel jobs (default: one per core)"));
+}
+
+static void AddShardFlag(CommandLine& args, SeedOptions& options) {
     using Shard = std::pair<std::uint64_t, std::uint64_t>;
     const auto parse = [](const std::string& text) {
         const auto shard = ParseNumberPair<std::uint64_t>(text, '/');
         return shard && shard->second > 0 && shard->first <= shard->second ? shard : std::nullopt;
     };
-    args.AddCallback(
-        "--shard", ValueSyntax<Shard>{"I/N", parse, _("shard I of N, with I <= N"), "3/16"},
-        _("Divide the work into N shards and run only shard I"), [&](Shard shard) {
-            options.shard_index = shard.first % shard.second;  // 0/16 is the same as 16/16.
-            options.shard_count = shard.second;
-        });
+    args.AddCallback("--shard",
+                     ValueSyntax<Shard>{"I/N", parse, _("shard I of N, with I <= N"), "3/16"},
+                     _("Divide the work into N shards and run only shard I"), [&](Shard shard) {
+                         options.shard_index = shard.first;
+                         options.shard_count = shard.second;
+                     });
 }
 
 void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help) {
@@ -345,21 +348,14 @@ void AddTimeLimitFlag(CommandLine& args, SeedOptions& options) {
              options.time_limit, _("Stop after this much real time, such as 60s"));
 }
 
-Result<std::uint64_t> FirstSeedOfShard(const CommandLine& args, const SeedOptions& options) {
-    if (auto error = args.Conflict("--seed", "--seeds")) return *error;
-    if (std::uint64_t seed = 0; NthSeed(options, 0, seed)) return seed;
-    return Error{raft::FormatText(
-        _("this shard gets none of the seeds {first}..{last}; use more --seeds or fewer than "
-          "{shards} shards"),
-        {{"first", options.first_seed},
-         {"last", options.last_seed},
-         {"shards", options.shard_count}})};
-}
+// The last seed of a run that only --time ends.
+constexpr std::uint64_t kUnlimitedSeeds = UINT64_MAX - 1;
 
 void CampaignOptions::AddTo(CommandLine& args, const MsgId& seeds_help, const MsgId& out_dir_help) {
     AddSeedRangeFlags(args, *this, seeds_help);
     AddTimeLimitFlag(args, *this);
-    AddParallelFlags(args, *this);
+    AddJobsFlag(args, *this);
+    AddShardFlag(args, *this);
     args.Add("--servers", CountSyntax(1, 9, "5"), server_count,
              _("Number of servers (default: depends on the seed)"));
     args.Add("--failures", CountSyntax(0, UINT32_MAX, "1"), failures_max,
@@ -374,8 +370,14 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
     language = args.language();
     input_paths = inputs;
     if (time_limit && !args.HasFlag("--seeds") && !args.HasFlag("--seed"))
-        last_seed = UINT64_MAX - 1;
-    if (const auto seed = FirstSeedOfShard(args, *this); !seed.ok()) return Error{seed.error()};
+        last_seed = kUnlimitedSeeds;
+    if (auto error = args.Conflict("--seed", "--seeds")) return *error;
+    if (std::uint64_t seed = 0; !NthSeed(*this, 0, seed)) {
+        return Error{raft::FormatText(
+            _("this shard gets none of the seeds {first}..{last}; use more --seeds or fewer than "
+              "{shards} shards"),
+            {{"first", first_seed}, {"last", last_seed}, {"shards", shard_count}})};
+    }
     if (auto error = args.Conflict("--output", "--out-dir")) return *error;
     std::error_code fs_error;
     if ((!output_path.empty() && !std::filesystem::path(output_path).has_filename()) ||
@@ -400,6 +402,36 @@ std::string CampaignOptions::PathFor(const std::string& name) const {
 Result<int> CampaignOptions::Save(const std::string& name, const std::string& text) const {
     const std::string extension = std::filesystem::path(name).extension().string();
     return WriteOutput(PathFor(name), text, input_paths, "failure" + extension);
+}
+
+Json CampaignOptions::SummaryJson(const std::string& options, std::uint64_t seeds_run) const {
+    const bool is_unlimited = last_seed == kUnlimitedSeeds;
+    std::uint64_t first_own = 0;
+    (void)NthSeed(*this, 0, first_own);  // `Prepare` has checked that there is one.
+    const std::uint64_t own_count = (last_seed - first_own) / shard_count + 1;
+    const std::string servers = server_count ? " --servers " + std::to_string(*server_count) : "";
+    return {{"kind", "summary"},
+            {"shard", std::to_string(shard_index) + "/" + std::to_string(shard_count)},
+            {"seeds",
+             std::to_string(first_seed) + ".." + (is_unlimited ? "" : std::to_string(last_seed))},
+            {"options", raft::Trim(servers + options)},
+            {"seeds_run", seeds_run},
+            {"seeds_left", is_unlimited ? Json() : Json(own_count - seeds_run)}};
+}
+
+std::string CampaignOptions::ShardLine(const std::string& options, std::uint64_t seeds_run) const {
+    if (shard_count == 1) return "";
+    const Json summary = SummaryJson(options, seeds_run);
+    const std::string given = summary.value("options", "");
+    const raft::LocalizedText line = raft::FormatText(
+        summary["seeds_left"].is_null()
+            ? _("Shard {shard} of the seeds {seeds}: {run} run.")
+            : _("Shard {shard} of the seeds {seeds}: {run} run, {left} left."),
+        {{"shard", summary.value("shard", "")},
+         {"seeds", summary.value("seeds", "") + (given.empty() ? "" : " (" + given + ")")},
+         {"run", seeds_run},
+         {"left", ToJsonLine(summary["seeds_left"])}});
+    return line.In(language) + "\n";
 }
 
 void CampaignOptions::Report(const std::string& text) const {

@@ -13,6 +13,7 @@
 #include "app/core/scripts/parse_values.h"
 #include "app/core/scripts/scenarios.h"
 #include "app/export/images/image.h"
+#include "app/os/json_line.h"
 #include "raft/base/text.h"
 #include "raft/protocol/bugs.h"
 #include "render/screen/screen.h"
@@ -132,15 +133,11 @@ void AddBreakFlag(CommandLine& args, raft::BugSet& bugs);
 
 // ---- Dividing work ----
 
-// Adds --jobs and --shard.
-void AddParallelFlags(CommandLine& args, SeedOptions& options);
+void AddJobsFlag(CommandLine& args, SeedOptions& options);
 // Adds --seeds, and --seed for a range of one.
 void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help);
 // Adds --time, a positive wall-clock limit.
 void AddTimeLimitFlag(CommandLine& args, SeedOptions& options);
-// Returns the first seed of this shard, or an error if it has none or the flags conflict.
-[[nodiscard]] Result<std::uint64_t> FirstSeedOfShard(const CommandLine& args,
-                                                     const SeedOptions& options);
 
 // The options that `fuzz` and `test` share. Both run many seeds and save failures as scripts.
 struct CampaignOptions : SeedOptions {
@@ -162,6 +159,12 @@ struct CampaignOptions : SeedOptions {
     [[nodiscard]] std::string PathFor(const std::string& name) const;
     // Writes a failure's file to `PathFor(name)`, unless `CheckSafeToOverwrite` objects.
     [[nodiscard]] Result<int> Save(const std::string& name, const std::string& text) const;
+    // Returns the beginning of a summary, from which a reader of joined outputs can tell what this
+    // shard has done. `options` are those of the subcommand that determine a run, besides
+    // --servers.
+    [[nodiscard]] Json SummaryJson(const std::string& options, std::uint64_t seeds_run) const;
+    // The same as a line of text; empty unless the work is divided.
+    [[nodiscard]] std::string ShardLine(const std::string& options, std::uint64_t seeds_run) const;
     // Prints part of the report: on standard error if the scripts go to standard output.
     void Report(const std::string& text) const;
 };

@@ -35,8 +35,6 @@ the output file selects its contents:
 
 {options}
 
-With --shard it prints CSV, and only shard 1 prints the header, so the outputs can be concatenated.
-
 Exit status: 0 success, 2 usage or I/O error.
 
 Examples:
@@ -147,14 +145,11 @@ Result<int> RunExperiment(const CommandLine& args, const raft::verify::Experimen
                           ExperimentOptions options) {
     // Some series of a plan may have fewer runs than others, and each needs at least one.
     options.last_seed = plan.FewestRuns();
-    if (options.first_seed == 0 || options.first_seed > options.last_seed ||
-        options.shard_count > options.last_seed) {
-        return Error{raft::FormatText(
-            _("--seeds and --shard must select at least one of the seeds 1..{last}"),
-            {{"last", options.last_seed}})};
+    if (options.first_seed == 0 || options.first_seed > options.last_seed) {
+        return Error{raft::FormatText(_("--seeds must select at least one of the seeds 1..{last}"),
+                                      {{"last", options.last_seed}})};
     }
-    const auto first_seed = FirstSeedOfShard(args, options);
-    if (!first_seed.ok()) return Error{first_seed.error()};
+    if (auto error = args.Conflict("--seed", "--seeds")) return *error;
     const std::string extension = std::filesystem::path(options.output_path).extension().string();
     const std::string formats = ".svg, .pdf, .png, .csv, .json, .raft";
     if (!options.output_path.empty() &&
@@ -166,16 +161,13 @@ Result<int> RunExperiment(const CommandLine& args, const raft::verify::Experimen
     if (!writable.ok()) return Error{writable.error()};
 
     raft::verify::ExperimentRunner runner(plan, nullptr,
-                                          {static_cast<std::uint32_t>(first_seed.value()),
-                                           static_cast<std::uint32_t>(options.shard_count)});
+                                          static_cast<std::uint32_t>(options.first_seed));
     runner.FinishWith(
         [&](std::size_t n, const auto& task) { ParallelFor(options.thread_count, n, task); });
     if (options.json) {
         Print(ResultsJson(runner));
-    } else if (options.csv || options.shard_count > 1) {
-        const std::string csv = CsvOf(runner);
-        Print(options.shard_index == 1 % options.shard_count ? csv
-                                                             : csv.substr(csv.find('\n') + 1));
+    } else if (options.csv) {
+        Print(CsvOf(runner));
     } else {
         Print(ResultsTable(runner, options.language));
     }
@@ -195,7 +187,7 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
     AddFigureFlags(args, options.width, options.serif);
     options.cluster.AddTo(args);
     AddSeedRangeFlags(args, options, _("Seeds to run (default: from 1 to the number of runs)"));
-    AddParallelFlags(args, options);
+    AddJobsFlag(args, options);
     if (auto early_exit = args.Parse(kExperimentUsage)) return *early_exit;
     if (args.operands().empty() && !options.in_window) {
         Print(args.Help());
@@ -206,8 +198,7 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
     if (!plan.ok()) return Error{plan.error()};
 
     if (options.in_window) {
-        for (const char* const flag :
-             {"--csv", "--json", "--output", "--shard", "--seed", "--seeds"}) {
+        for (const char* const flag : {"--csv", "--json", "--output", "--seed", "--seeds"}) {
             if (auto error = args.Conflict("--window", flag)) return *error;
         }
         const core::Link link{.experiment_arguments = plan.value().Text()};
@@ -218,8 +209,6 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
         options.output_path.clear();
         options.csv = true;
     }
-    if (options.shard_count > 1 && !options.output_path.empty())
-        return Error{_("with --shard, the rows go to standard output; remove -o")};
     options.language = args.language();
     return RunExperiment(args, plan.value(), options);
 }

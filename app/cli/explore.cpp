@@ -50,7 +50,7 @@ Examples:
 )"),
     .operands_max = 1};
 
-// Of `SeedOptions`, only the jobs, the shard and the time limit apply.
+// Of `SeedOptions`, only the jobs and the time limit apply.
 struct ExploreOptions : SeedOptions {
     using Bound = std::pair<std::uint32_t raft::verify::Bounds::*, std::uint32_t>;
 
@@ -161,8 +161,6 @@ void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_sc
                            const ExploreOptions& options) {
     if (options.json) {
         Json json = core::ModelCheckJson(job);
-        json["shard"] =
-            std::to_string(options.shard_index) + "/" + std::to_string(options.shard_count);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
         if (job.counterexample())
             json["script"] =
@@ -203,7 +201,6 @@ Result<int> RunExplore(const ExploreOptions& options) {
     if (!options.target.empty()) query.target_text = options.target;
     query.checks_liveness = query.checks_liveness && options.target.empty();
     query.retry_with_fewer_messages = false;
-    query.shard = {options.shard_index, options.shard_count};
     query.memory_limit_bytes = std::uint64_t{options.memory_megabytes} << 20U;
 
     raft::ForEachTask for_each;
@@ -241,7 +238,7 @@ Result<int> ExploreMain(CommandLine& args) {
     args.Add("--memory", CountSyntax(32, 1'000'000, "8000"), options.memory_megabytes,
              _("Memory for visited states, in megabytes (default: 2000)"));
     AddTimeLimitFlag(args, options);
-    AddParallelFlags(args, options);
+    AddJobsFlag(args, options);
     args.Add("--json", options.json, _("Print the result as one JSON object"));
     AddOutputFlag(args, options.output_path,
                   _("Write the run that is found as an annotated script"));

@@ -50,7 +50,7 @@ size outside two to five, the bugs are injected into the runs described first.
 A failure is shrunk and printed as a script, which raftarium FILE opens. --set overrides the random
 choice of an option, so an unsafe or very slow value can cause a failure.
 
-Exit status: 0 no failure, 1 a failure was found, 2 usage or I/O error.
+Exit status: 0 no failure, 1 a failure was found, 2 usage or I/O error, 130 interrupted.
 
 Examples:
   $ raftarium fuzz --time 60s
@@ -74,17 +74,23 @@ std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
     return names;
 }
 
+// Returns the --break and --set flags, each after a space.
+std::string RuleFlags(const FuzzCommandOptions& options) {
+    std::string flags;
+    for (const std::string& bug : InjectedBugNames(options)) flags += " --break " + bug;
+    for (const std::string& setting : options.cluster.settings)
+        flags += setting.find(' ') == std::string::npos ? " --set " + setting
+                                                        : " --set '" + setting + "'";
+    return flags;
+}
+
 // Returns the command line that reproduces this seed, or only its other options.
 std::string ReproCommand(const FuzzCommandOptions& options, std::optional<std::uint64_t> seed) {
     std::string command = "raftarium fuzz";
     if (seed.has_value()) command += " --seeds " + std::to_string(*seed);
     if (options.server_count.has_value())
         command += " --servers " + std::to_string(*options.server_count);
-    for (const std::string& bug : InjectedBugNames(options)) command += " --break " + bug;
-    for (const std::string& setting : options.cluster.settings)
-        command += setting.find(' ') == std::string::npos ? " --set " + setting
-                                                          : " --set '" + setting + "'";
-    return command;
+    return command + RuleFlags(options);
 }
 
 // `comments` precede the script's `lines`.
@@ -181,13 +187,14 @@ class FuzzCampaign {
         if (unchecked_count_ > 0) ReportIncompleteCheck();
         if (!error_.empty()) return ReportError(error_, options_.language);
         if (failure_count_ > 0) return 1;
-        // An interrupt is the usual end of a long run, but zero runs have shown nothing.
-        return run_count_ == 0 ? kExitInterrupted : 0;
+        // A scheduler must not take a shard that it has stopped for one that has passed.
+        return runner_.interrupted() ? kExitInterrupted : 0;
     }
 
   private:
     struct UncountedRun {
         bool finished = false;
+        bool was_cut_short = false;  // Only a search can be.
         bool failed = false;
         std::uint64_t run_count = 1;  // A search has many.
         std::uint64_t event_count = 0;
@@ -231,9 +238,11 @@ class FuzzCampaign {
                 const double limit = static_cast<double>(options_.time_limit.value_or(INT64_MAX));
                 return runner_.interrupted() || runner_.elapsed_seconds() * raft::kSecond > limit;
             }});
+            const bool was_cut_short = !search.done();
             search.Cancel();
             const bool should_report = search.run() != nullptr && MarkFailed(*seed);
             UncountedRun run{.run_count = search.walk_count(), .event_count = search.step_count()};
+            run.was_cut_short = was_cut_short;
             if (should_report) run.failure = FailureJson(options_, search);
             if (search.run() == nullptr)
                 run.verdict = raft::Join(VerdictLines(search, options_.language), "\n");
@@ -270,6 +279,7 @@ class FuzzCampaign {
         for (auto first = uncounted_runs_.begin();
              first != uncounted_runs_.end() && first->second.finished && !HasEnoughFailures();
              first = uncounted_runs_.erase(first)) {
+            seed_count_ += first->second.was_cut_short ? 0 : 1;
             run_count_ += first->second.run_count;
             event_count_ += first->second.event_count;
             if (!first->second.incomplete_checks.empty() && ++unchecked_count_ == 1) {
@@ -312,17 +322,14 @@ class FuzzCampaign {
     void PrintSummary() const {
         const double seconds = runner_.elapsed_seconds();
         if (options_.json_output) {
-            const std::string shard =
-                std::to_string(options_.shard_index) + "/" + std::to_string(options_.shard_count);
-            return Print(ToJsonLine({{"kind", "summary"},
-                                     {"shard", shard},
-                                     {"runs", run_count_},
-                                     {"events", event_count_},
-                                     {"failures", failure_count_},
-                                     {"not_checked", unchecked_count_},
-                                     {"seconds", seconds},
-                                     {"interrupted", runner_.interrupted()}}) +
-                         "\n");
+            Json summary = options_.SummaryJson(RuleFlags(options_), seed_count_);
+            summary.update({{"runs", run_count_},
+                            {"events", event_count_},
+                            {"failures", failure_count_},
+                            {"not_checked", unchecked_count_},
+                            {"seconds", seconds},
+                            {"interrupted", runner_.interrupted()}});
+            return Print(ToJsonLine(summary) + "\n");
         }
         const std::string outcome =
             failure_count_ == 0
@@ -340,7 +347,7 @@ class FuzzCampaign {
              {"found", outcome}});
         const std::string prefix =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
-        Report(prefix + text + "\n");
+        Report(options_.ShardLine(RuleFlags(options_), seed_count_) + prefix + text + "\n");
     }
 
     // Saves or prints the script that has led to a crash of the program, or says how to get it.
@@ -456,7 +463,8 @@ class FuzzCampaign {
     ProgressLine progress_{!options_.json_output};
     // By seed, from the lowest unfinished one.
     std::map<std::uint64_t, UncountedRun> uncounted_runs_{};
-    std::uint64_t run_count_ = 0;
+    std::uint64_t seed_count_ = 0;
+    std::uint64_t run_count_ = 0;  // A search has many runs for one seed.
     std::uint64_t event_count_ = 0;
     std::uint64_t failure_count_ = 0;
     std::uint64_t unchecked_count_ = 0;  // Runs in which a check was skipped or gave up.

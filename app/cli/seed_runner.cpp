@@ -59,7 +59,8 @@ void ParallelFor(std::size_t jobs, std::size_t count,
 bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed) {
     const std::uint64_t remainder = options.first_seed % options.shard_count;
     const std::uint64_t offset =
-        (options.shard_index + options.shard_count - remainder) % options.shard_count;
+        (options.shard_index % options.shard_count + options.shard_count - remainder) %
+        options.shard_count;
     const std::uint64_t span = options.last_seed - options.first_seed;
     if (offset > span || n > (span - offset) / options.shard_count) return false;
     seed = options.first_seed + offset + n * options.shard_count;

@@ -25,8 +25,9 @@ struct SeedOptions {
     std::uint64_t first_seed = 1;
     std::uint64_t last_seed = 10'000;
     std::uint32_t thread_count = 0;  // Number of threads; 0: one per core.
-    // Run only the seeds with seed % `shard_count` == `shard_index`.
-    std::uint64_t shard_index = 0;
+    // Run only the seeds that equal `shard_index` modulo `shard_count`, so 0/16 is the same as
+    // 16/16.
+    std::uint64_t shard_index = 1;
     std::uint64_t shard_count = 1;
     std::optional<raft::Micros> time_limit{};  // Wall-clock limit. Default: run all seeds.
 };

@@ -254,10 +254,9 @@ class StageRunner {
 
     void Summarize() {
         if (campaign_.json_output) {
-            Json json{{"kind", "summary"},
-                      {"shard", std::to_string(campaign_.shard_index) + "/" +
-                                    std::to_string(campaign_.shard_count)},
-                      {"stage", NameOf(stage_)}};
+            Json json = is_replay() ? Json{{"kind", "summary"}}
+                                    : campaign_.SummaryJson("", totals_["runs"]);
+            json["stage"] = NameOf(stage_);
             for (const auto& [name, sum] : totals_) json[name] = sum;
             json.update({{"deviating_runs", deviating_runs_.count},
                          {"undecided", undecided_runs_.count},
@@ -267,6 +266,7 @@ class StageRunner {
                          {"out_of_time", runner_.ran_out_of_time()}});
             return Print(ToJsonLine(json) + "\n");
         }
+        if (!is_replay()) campaign_.Report(campaign_.ShardLine("", totals_["runs"]));
         if (failure_count_ > 0 || has_repeated_warning_) return;
         const auto sum = [&](const char* name) {
             return raft::FormatArg(name, raft::explain::GroupDigits(totals_[name]));

@@ -78,8 +78,8 @@ AvailabilityForecast ForecastOf(const Series& series) {
 }
 
 ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* previous,
-                                   SeedShard seeds)
-    : plan_(std::move(plan)), command_line_("experiment " + plan_.Text()), seed_shard_(seeds) {
+                                   std::uint32_t first_seed)
+    : plan_(std::move(plan)), command_line_("experiment " + plan_.Text()), first_seed_(first_seed) {
     for (std::size_t config_index = 0; config_index < plan_.configs.size(); ++config_index) {
         const ExperimentConfig& config = plan_.configs[config_index];
         const ExperimentParam varied_param =
@@ -109,9 +109,7 @@ ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* 
 }
 
 TrialResult ExperimentRunner::NthTrial(const Series& series, std::size_t n) const {
-    return RunTrial(
-        plan_.metric, series.setup,
-        seed_shard_.first_seed + seed_shard_.seed_stride * static_cast<std::uint32_t>(n));
+    return RunTrial(plan_.metric, series.setup, first_seed_ + static_cast<std::uint32_t>(n));
 }
 
 std::uint32_t ExperimentRunner::PlannedTrialsOf(const Series& series) const {
@@ -122,8 +120,7 @@ std::size_t ExperimentRunner::RemainingTrialsOf(const Series& series) const {
     const auto timed_out = [](const TrialResult& run) { return run.value == kTimedOutValue; };
     if (series.runs.size() == kTimedOutTrialsMax && std::ranges::all_of(series.runs, timed_out))
         return 0;
-    return (PlannedTrialsOf(series) - seed_shard_.first_seed) / seed_shard_.seed_stride + 1 -
-           series.runs.size();
+    return PlannedTrialsOf(series) - first_seed_ + 1 - series.runs.size();
 }
 
 std::size_t ExperimentRunner::remaining_trial_count() const {

@@ -47,19 +47,14 @@ struct AvailabilityForecast {
 };
 [[nodiscard]] AvailabilityForecast ForecastOf(const Series& series);
 
-// A shard of the seeds: first, first + step, ... up to the plan's number of runs.
-struct SeedShard {
-    std::uint32_t first_seed = 1;
-    std::uint32_t seed_stride = 1;
-};
-
 // An experiment in progress: a plan and the trials completed so far.
 class ExperimentRunner : public Job {
   public:
     // Reuses the matching trials of `previous`, if given, and runs one trial for each series that
-    // has none. REQUIRES: seeds.first <= plan.FewestRuns(), and `previous` has the same seeds.
+    // has none. The seeds go from `first_seed` to the plan's number of runs. REQUIRES: first_seed
+    // <= plan.FewestRuns(), and `previous` has the same one.
     explicit ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* previous = nullptr,
-                              SeedShard seeds = {});
+                              std::uint32_t first_seed = 1);
 
     // Runs all remaining trials, through `for_each` if it is not null. The results do not depend on
     // the order in which it runs them.
@@ -78,7 +73,7 @@ class ExperimentRunner : public Job {
     [[nodiscard]] const Series* Recommended(std::size_t config_index) const;
 
   private:
-    // Runs the trial for this shard's `n`-th seed, counted from 0.
+    // Runs the trial for the `n`-th seed, counted from 0.
     [[nodiscard]] TrialResult NthTrial(const Series& series, std::size_t n) const;
     [[nodiscard]] bool has_work() const override { return remaining_trial_count() > 0; }
     // Runs trials, spread evenly over all series.
@@ -88,7 +83,7 @@ class ExperimentRunner : public Job {
 
     ExperimentPlan plan_;
     std::string command_line_;
-    SeedShard seed_shard_;
+    std::uint32_t first_seed_;
     std::vector<Series> series_{};
 };
 

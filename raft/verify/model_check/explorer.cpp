@@ -6,18 +6,11 @@
 
 namespace raft::verify {
 
-// Sharding disables move pruning: the other order may pass through a state of another shard.
-static Reductions ReductionsFor(SearchShard search_shard, Reductions reductions) {
-    reductions.prune_commuting = reductions.prune_commuting && search_shard.count == 1;
-    return reductions;
-}
-
 Explorer::Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& target,
-                   std::uint64_t memory_limit, Reductions reductions, SearchShard search_shard)
-    : space_(start, bounds, target, ReductionsFor(search_shard, reductions)),
+                   std::uint64_t memory_limit, Reductions reductions)
+    : space_(start, bounds, target, reductions),
       steps_max_(bounds.max_steps),
-      memory_limit_(memory_limit),
-      search_shard_(search_shard) {
+      memory_limit_(memory_limit) {
     const std::uint64_t fingerprint = space_.StateFingerprint(space_.initial_state().data());
     visited_[ShardOf(fingerprint)].Add(fingerprint);
     Enqueue(space_.initial_state().data(), {}, {}, 0);
@@ -110,20 +103,6 @@ void Explorer::Collect(const Task& task) {
         std::span(task.block->rows).size_bytes() + std::span(task.block->arrivals).size_bytes();
 }
 
-// Each shard keeps a contiguous range, because adjacent states share the most successors.
-void Explorer::KeepOwnShard() {
-    if (search_shard_.count == 1 || frontier_.size() / 2 < search_shard_.count) return;
-    std::deque<Block> blocks = std::exchange(frontier_, {});
-    frontier_bytes_ = 0;
-    for (std::size_t i = 0; i < blocks.size(); ++i) {
-        if (i * search_shard_.count / blocks.size() != search_shard_.index) continue;
-        frontier_bytes_ +=
-            std::span(blocks[i].rows).size_bytes() + std::span(blocks[i].arrivals).size_bytes();
-        frontier_.push_back(std::move(blocks[i]));
-    }
-    search_shard_ = {};
-}
-
 void Explorer::ExpandFrontier(std::size_t block_count, const ForEachTask& for_each) {
     const auto run_tasks = [&](std::size_t count, const std::function<void(std::size_t)>& task) {
         if (for_each) return for_each(count, task);
@@ -171,10 +150,7 @@ Explorer::Status Explorer::Work(std::size_t block_count, const ForEachTask& for_
         if (status_ == Status::kFound) return status_;
         blocks_left -= batch_size;
     }
-    if (!frontier_.empty() && frontier_.front().depth != depth_) {
-        depth_ = frontier_.front().depth;
-        KeepOwnShard();
-    }
+    if (!frontier_.empty()) depth_ = frontier_.front().depth;
     if (frontier_.empty() || (steps_max_ != kNoBound && depth_ == steps_max_))
         return status_ = Status::kNone;
     constexpr std::uint32_t kStatesMax = 4'000'000'000;

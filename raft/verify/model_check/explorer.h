@@ -16,14 +16,6 @@
 
 namespace raft::verify {
 
-// One of several independent searches. All explore the same states up to the first depth with a
-// large enough frontier, and then each continues with its part of it. Traces converge, so many
-// states are visited by more than one shard.
-struct SearchShard {
-    std::uint64_t index = 0;  // Less than `count`.
-    std::uint64_t count = 1;
-};
-
 class Explorer {
   public:
     // The state of the search; unrelated to the error type `sim::Status`.
@@ -37,7 +29,7 @@ class Explorer {
     // `memory_limit` is a limit in bytes, checked after each call of `Work`. REQUIRES: as for
     // `StateSpace`, and no bound exceeds the maximum in `BoundSpecs()`.
     Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& target,
-             std::uint64_t memory_limit, Reductions reductions = {}, SearchShard search_shard = {});
+             std::uint64_t memory_limit, Reductions reductions = {});
 
     // Expands up to `block_count` blocks of 256 frontier states, and returns the new status.
     Status Work(std::size_t block_count, const ForEachTask& for_each = nullptr);
@@ -101,14 +93,12 @@ class Explorer {
     // Drops the candidates that were already visited, and marks the others as visited.
     void Deduplicate(std::size_t shard, std::size_t task_count);
     void Collect(const Task& task);  // Enqueues the task's unvisited successors.
-    void KeepOwnShard();  // Once the frontier is large enough, drops the other searches' parts.
     void Enqueue(const std::uint32_t* row, const StateSpace::Arrival& arrival, Origin origin,
                  std::uint32_t depth);
 
     StateSpace space_;
     std::uint32_t steps_max_;
     std::uint64_t memory_limit_;
-    SearchShard search_shard_;  // Reset to a single shard once the frontier has been split.
     Status status_ = Status::kSearching;
     std::uint32_t depth_ = 0;
     std::array<FingerprintTable<std::monostate>, kHashShardCount> visited_{};

@@ -30,9 +30,8 @@ static bool AffectsLiveness(const BugSet& bugs) {
 // Returns `why` a search ended early, and what it has shown up to `depth` steps.
 static LocalizedText PartialAnswer(const MsgId& why, const ModelCheckQuery& query,
                                    std::uint32_t depth) {
-    const MsgId shown = query.shard.count > 1   ? _("Not found in this shard within {steps} steps.")
-                        : query.checks_liveness ? _("Not found within {steps} steps.")
-                                                : _("Not reachable within {steps} steps.");
+    const MsgId shown = query.checks_liveness ? _("Not found within {steps} steps.")
+                                              : _("Not reachable within {steps} steps.");
     return sim::JoinSentences(why, FormatText(shown, {{"steps", depth}}));
 }
 
@@ -100,8 +99,7 @@ ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks_per_slice
         return;
     }
     explorer_.emplace(prepared_cluster_.cluster, query_.bounds, search_target_,
-                      query_.memory_limit_bytes / (query_.retry_with_fewer_messages ? 4 : 1),
-                      Reductions{}, query_.shard);
+                      query_.memory_limit_bytes / (query_.retry_with_fewer_messages ? 4 : 1));
     waiting_request_count_ = explorer_->state_space().workload().waiting_requests().size();
 }
 
@@ -149,12 +147,10 @@ void ModelCheckJob::OnExhausted() {
                           "without progress under the few schedules that were tried."));
     }
     const NodeOptions& options = query_.cluster.options().node;
-    LocalizedText headline =
-        query_.shard.count > 1 ? _("Not in this shard. It is unreachable within these bounds only "
-                                   "if no shard finds it.")
-        : DependsOnClocks(options) ? _("Not within these bounds, in which clocks advance only by a "
-                                       "whole election timeout or lease.")
-                                   : _("Not within these bounds: all runs were checked.");
+    LocalizedText headline = DependsOnClocks(options)
+                                 ? _("Not within these bounds, in which clocks advance only by a "
+                                     "whole election timeout or lease.")
+                                 : _("Not within these bounds: all runs were checked.");
     if (unreduced_depth_) {
         headline = sim::JoinSentences(
             headline, FormatText(_("The memory limit was reached, so the bounds were narrowed "
@@ -178,8 +174,6 @@ void ModelCheckJob::OnFound() {
     Found(CounterexampleOf(prepared_cluster_, *witness),
           FormatText(steps == 0   ? _("Yes, as soon as the work in progress is finished.")
                      : steps == 1 ? _("Yes, in one step.")
-                     : query_.shard.count > 1
-                         ? _("Yes, in {steps} steps. Another shard may have a shorter run.")
                      : !omissions_.empty()
                          ? _("Yes, in {steps} steps.")
                          : _("Yes, in {steps} steps. No run within these bounds is shorter."),

@@ -23,7 +23,6 @@ struct ModelCheckQuery {
     bool retry_with_fewer_messages =
         false;                     // If memory runs out, retry with fewer messages in flight.
     bool checks_liveness = false;  // Also search for cycles without progress (liveness violations).
-    SearchShard shard{};           // Cannot be combined with `retry_with_fewer_messages`.
 };
 
 // Returns the query whether a new cluster with `bugs` can reach a violation.

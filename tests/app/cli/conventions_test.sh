@@ -24,7 +24,7 @@ done <<'END'
 --out-dir  fuzz render test
 --json     experiment explore fuzz link list run test
 --jobs     experiment explore fuzz test
---shard    experiment explore fuzz test
+--shard    fuzz test
 --seeds    experiment fuzz test
 --seed     drive experiment explore fuzz render run test
 --set      drive experiment explore fuzz render run

@@ -24,14 +24,6 @@ expect 0 --seeds 7 --servers 5
 expect 0 --seeds 18446744073709551600..18446744073709551610 --jobs 3
 expect 0 --time 300ms --jobs 1
 
-# Three shards run every seed once, and their lines concatenate.
-for shard in 1 2 3; do
-    expect 0 --seeds 1..31 --shard $shard/3 --json
-    cat "$folder/out" >>"$folder/lines"
-done
-runs=$(sed -n 's/.*"runs":\([0-9]*\).*/\1/p' "$folder/lines" | paste -sd+)
-[ $((runs)) = 31 ] || fail "three shards of 31 seeds ran $((runs))"
-
 # Entries applied as soon as they are appended: the script shows it, and is short.
 expect 1 --seeds 1..500 --break apply-when-appended --out-dir "$folder/found"
 script=$(find "$folder/found" -name '*.raft' | head -n 1)

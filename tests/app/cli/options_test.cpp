@@ -186,7 +186,7 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"fuzz --break forget-votes", "did you mean \"forget-vote\""},
         {"fuzz --failures 2 -o x.raft", "use --out-dir"},
         {"experiment failover --seeds 0..3", "at least one of the seeds 1..3"},
-        {"experiment failover runs 2 --shard 1/3", "at least one of the seeds 1..2"},
+        {"experiment failover runs 2 --seeds 0..2", "at least one of the seeds 1..2"},
     };
     for (const auto& row : rows) {
         const auto words = raft::SplitWords(row.words);

@@ -192,25 +192,6 @@ TEST_CASE("explore: three servers in two terms reach as many states as in TLC") 
     CHECK(looks.size() == 1203);
 }
 
-TEST_CASE("explore: each shard is incomplete, and together they are complete") {
-    // May not run: too slow for the quick tests.
-    if (IsQuickRun()) return;
-    const verify::Bounds bounds{.max_commands = 1, .max_crashes = 1, .max_steps = 8};
-    const Cluster start = Held({"cluster 3 extended"}, bounds);
-    const AbstractStates whole = AbstractStatesOf(start, Explored(start, bounds));
-    AbstractStates joined;
-    for (const std::uint64_t number : {0U, 1U}) {
-        verify::Explorer shard(start, bounds, {}, 1U << 30U, {}, {number, 2});
-        while (shard.Work(8) == verify::Explorer::Status::kSearching) continue;
-        const AbstractStates own = AbstractStatesOf(start, shard);
-        CHECK(own != whole);
-        for (const auto& [look, steps] : own) {
-            if (!joined.contains(look) || steps < joined[look]) joined[look] = steps;
-        }
-    }
-    CHECK(joined == whole);
-}
-
 TEST_CASE("explore: symmetry and dead-message reduction lose no abstract state") {
     const verify::Bounds bounds{
         .max_crashes = 1, .max_duplicates = 1, .max_steps = IsQuickRun() ? 4U : 5U};
@@ -537,11 +518,6 @@ TEST_CASE("explore: the headline names each limit that the answer depends on") {
     CHECK(says(Asked({.cluster = stalling, .bounds = {.max_steps = 2}}), "Not checked: liveness"));
     CHECK_FALSE(says(Asked({.setup_lines = {"cluster 3 extended"}, .bounds = {.max_steps = 2}}),
                      "Not checked"));
-
-    const verify::ModelCheckJob shard =
-        Asked({.setup_lines = {"cluster 3 extended"}, .memory_limit_bytes = 1, .shard = {0, 2}});
-    CHECK(shard.answer() == Answer::kUndecided);
-    CHECK(says(shard, "Not found in this shard"));
 
     // The first attempt gets a quarter of the memory, which is less than one block needs.
     const verify::ModelCheckJob narrowed = Asked({.setup_lines = {"cluster 3 extended"},
