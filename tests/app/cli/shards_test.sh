@@ -18,14 +18,14 @@ parallel "$program" "${flags[@]}" --shard {}/4 ::: 1 2 3 4 >"$folder/parts" || f
 "$program" fuzz --seeds 1..5 --shard 2/2 | grep -F "Shard 2/2 of the seeds 1..5: 2 run, 0 left." ||
     fail "the text does not name its shard"
 
-# A scheduler stops a job with SIGTERM. With --break, it cuts the search of a seed short.
-for more in "" "--break silent-rejection"; do
-    # shellcheck disable=SC2086  # It has several words.
-    timeout --preserve-status 2 "$program" fuzz --seeds 1..100000000 --shard 1/2 --jobs 1 --json \
-        $more >"$folder/stopped"
-    [ $? = 130 ] || fail "a stopped shard does not fail"
-    [ "$(summaries '.[0] | .seeds_run + .seeds_left' <"$folder/stopped")" = 50000000 ] ||
-        fail "the counts do not add up: $(cat "$folder/stopped")"
-done
+# A scheduler stops a job with SIGTERM.
+timeout --preserve-status 2 "$program" fuzz --seeds 1..100000000 --shard 1/2 --jobs 1 --json \
+    >"$folder/stopped"
+[ $? = 130 ] || fail "a stopped shard does not fail"
+[ "$(summaries '.[0] | .seeds_run + .seeds_left' <"$folder/stopped")" = 50000000 ] ||
+    fail "the counts do not add up: $(cat "$folder/stopped")"
+# With --break, a seed is a search, which does not count if it is cut short.
+[ "$("$program" fuzz --break forget-vote --time 1us --json | summaries '.[0].seeds_run')" = 0 ] ||
+    fail "an unfinished search counts"
 
 exit $((failures > 0))
