@@ -1020,6 +1020,13 @@ class FuzzRun {
                std::to_string(last_put_value_);
     }
 
+    // Returns an increment. Some are negative, and some need more than 32 bits.
+    std::int64_t NextAmount() {
+        constexpr std::array<std::int64_t, 8> kFactors = {
+            1, -1000, 1'000'000'000, 1, -1'000'000'000'000, 1, 1'000'000'000'000'000, 1};
+        return rng_.In(1, 9) * kFactors[increment_count_++ % kFactors.size()];
+    }
+
     // Writes until the log ends just short of a segment of its storage, so that the faults strike
     // while it crosses into the next segment.
     void FillLogSegment() {
@@ -1052,7 +1059,7 @@ class FuzzRun {
         sim::ClientCommand write{.operation = {.key = KeyToWrite()}, .client = AnyClient()};
         if (rng_.Percent(features_.increment_percent)) {
             write.operation.kind = Operation::Kind::kIncrement;
-            write.operation.amount = rng_.In(1, 9);
+            write.operation.amount = NextAmount();
         } else if (rng_.OneIn(10)) {
             write.operation.kind = Operation::Kind::kDelete;
         } else {
@@ -1534,6 +1541,7 @@ class FuzzRun {
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.
     sim::RequestId last_request_before_key_ = 0;   // The last request before that key was chosen.
     std::uint64_t last_put_value_ = 0;  // The value of the last put, so that each is unique.
+    std::size_t increment_count_ = 0;
     FuzzResult& result_;
 };
 
