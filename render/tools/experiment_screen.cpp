@@ -34,7 +34,7 @@ constexpr const char* kFirstExperiments[] = {
     "split-votes election-timeout 150ms..165ms,150ms..200ms,150ms..300ms",
     "commit-latency loss 0%,10%,30%",
     "read-latency read readindex,lease,follower-lease,validated,snapshot,local medians linear",
-    "throughput inflight 1 max-entries 1,2,4,8,16,32 medians",
+    "throughput max-entries 1,2,4,8,16,32 medians",
     "messages servers 3,5,7,9 medians",
     "traffic servers 3,5,7,9 medians",
     "advice loss 1%",

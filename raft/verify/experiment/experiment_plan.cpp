@@ -117,7 +117,7 @@ LocalizedText FillSetup(const ExperimentConfig& config, TrialSetup& setup) {
         if (value_reader.failed()) return error_in(*param, value_reader.error()->text);
     }
     if (setup.down_follower_count >= setup.server_count) return _("at least one server must be up");
-    sim::Cluster cluster({setup.server_count}, /*seed=*/1, sim::ExtendedOptions());
+    sim::Cluster cluster({setup.server_count}, /*seed=*/1, sim::ClusterOptions());
     const std::vector<const char*> names = ParamNames();
     for (std::size_t i = std::size(kTrialParams); i < names.size(); ++i) {
         const ExperimentParam* const param = config.Find(names[i]);

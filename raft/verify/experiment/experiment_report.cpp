@@ -6,6 +6,7 @@
 #include <cmath>
 #include <limits>
 
+#include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 
 namespace raft::verify {
@@ -81,6 +82,12 @@ std::string ShortValue(std::string value) {
     return value.replace(from, dots + 2 - from, "–");
 }
 
+static bool IsShared(const ExperimentParam& param, const std::vector<ExperimentConfig>& configs) {
+    return std::ranges::all_of(configs, [&](const ExperimentConfig& config) {
+        return std::ranges::count(config.params, param) > 0;
+    });
+}
+
 LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t config_index) {
     const std::vector<ExperimentConfig>& configs = runner.plan().configs;
     if (configs.size() == 1) return {};
@@ -88,10 +95,7 @@ LocalizedText GroupLabel(const ExperimentRunner& runner, std::size_t config_inde
     // Used only as a fallback, because the series labels already show these values.
     std::string varied_text;
     for (const ExperimentParam& param : configs[config_index].params) {
-        const auto has_param = [&](const ExperimentConfig& other) {
-            return std::ranges::count(other.params, param) > 0;
-        };
-        if (std::ranges::all_of(configs, has_param)) continue;
+        if (IsShared(param, configs)) continue;
         const std::string first_value_text = param.name + " " + ShortValue(param.values.front());
         if (param.values.size() > 1) {
             varied_text = first_value_text + " … " + ShortValue(param.values.back());
@@ -155,8 +159,21 @@ std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner) {
     return sentences;
 }
 
+// Names the settings that all curves share. `GroupLabel` and the curves' labels name the others.
+static LocalizedText DescribeCluster(const ExperimentPlan& plan) {
+    std::vector<std::string> settings;
+    for (const ExperimentParam& param : plan.configs.front().params) {
+        if (param.values.size() == 1 && IsShared(param, plan.configs))
+            settings.push_back(param.name + " " + param.values.front());
+    }
+    if (settings.empty()) return _("Settings that are not named are those of a new sandbox.");
+    return FormatText(
+        _("All runs have: {settings}. Settings that are not named are those of a new sandbox."),
+        {{"settings", Join(settings, ", ")}});
+}
+
 std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
-    std::vector<LocalizedText> caveats;
+    std::vector<LocalizedText> caveats{DescribeCluster(runner.plan())};
     const Metric metric = runner.plan().metric;
     if (runner.plan().show_paper_curves)
         caveats.emplace_back(
@@ -175,6 +192,11 @@ std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
     if (metric == Metric::kCommitLatency || metric == Metric::kReadLatency)
         caveats.emplace_back(
             _("This includes the client's round trip, with the same latency as between servers."));
+    const auto reads_by_lease = [](const Series& series) { return ReadsByLease(series.setup); };
+    if (metric == Metric::kReadLatency && std::ranges::any_of(runner.series(), reads_by_lease))
+        caveats.emplace_back(
+            _("Reads by lease turn on check-quorum. Unless lease is set, a follower's lease lasts "
+              "two thirds of the minimum election timeout."));
     for (const Series& series : runner.series()) {
         if (FractionTimedOut(series) == 0) continue;
         LocalizedText caveat =

@@ -24,13 +24,12 @@ class MeasuredRun {
         : setup_(setup),
           node_options_(setup.options.node),
           script_(script),
-          cluster_({setup.server_count}, seed, sim::ExtendedOptions()),
+          cluster_({setup.server_count}, seed, sim::ClusterOptions()),
           rng_(seed),
           result_{.seed = seed} {
         cluster_.SetRecording(false);
         if (script_ != nullptr)
-            *script_ = {sim::SetSeed{seed},
-                        sim::MakeCluster{cluster_.initial_membership(), /*is_extended=*/true}};
+            *script_ = {sim::SetSeed{seed}, sim::MakeCluster{cluster_.initial_membership()}};
         for (const sim::Command& command : setup.setup_commands) Do(command);
     }
 
@@ -88,8 +87,7 @@ class MeasuredRun {
     // ---- Setup ----
 
     void AllowLeases() {
-        if (setup_.read_mode != ReadMode::kLease && setup_.read_mode != ReadMode::kFollowerLease)
-            return;
+        if (!ReadsByLease(setup_)) return;
         Do(sim::SetOption{.name = sim::OptionName::kCheckQuorum, .is_on = true});
         if (setup_.read_mode == ReadMode::kLease || node_options_.follower_lease_duration > 0)
             return;

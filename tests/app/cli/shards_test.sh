@@ -25,7 +25,7 @@ timeout --preserve-status 2 "$program" fuzz --seeds 1..100000000 --shard 1/2 --j
 [ "$(summaries '.[0] | .seeds_run + .seeds_left' <"$folder/stopped")" = 50000000 ] ||
     fail "the counts do not add up: $(cat "$folder/stopped")"
 # With --break, a seed is a search, which does not count if it is cut short.
-[ "$("$program" fuzz --break forget-vote --time 1us --json | summaries '.[0].seeds_run')" = 0 ] ||
+[ "$("$program" fuzz --break silent-rejection --time 1us --json | summaries '.[0].seeds_run')" = 0 ] ||
     fail "an unfinished search counts"
 
 exit $((failures > 0))

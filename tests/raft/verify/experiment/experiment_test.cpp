@@ -50,7 +50,15 @@ TEST_CASE("experiment: with a fixed latency, results match values computed by ha
     const auto about = [](double value) { return doctest::Approx(value).epsilon(0.05); };
     CHECK(Median("throughput load 400/s inflight 1 max-entries 4" + fixed) == about(4 / 0.023));
     CHECK(Median("traffic" + fixed) == about(20 * 8));
-    CHECK(Median("messages servers 3" + fixed) == about(4 * (100 + 20) / 100.0));
+    CHECK(Median("messages servers 3 inflight 0" + fixed) == about(4 * (100 + 20) / 100.0));
+}
+
+TEST_CASE("experiment: it measures the sandbox's cluster, and names what differs") {
+    CHECK(Finished("failover runs 1").series().front().setup.options == sim::ClusterOptions());
+    CHECK(verify::CaveatsOf(Finished("failover runs 1 servers 3 loss 0%,1% vs prevote on"))
+              .front()
+              .english()
+              .starts_with("All runs have: servers 3. "));
 }
 
 TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a heartbeat") {
@@ -111,8 +119,9 @@ TEST_CASE("experiment: there is no advice before the last run") {
 }
 
 TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses") {
-    const verify::ExperimentRunner runner =
-        Finished("advice servers 3 pause 500ms every 10s runs 2");
+    // In these runs, no two pauses add up to more than an election timeout.
+    const verify::ExperimentRunner runner = Finished(
+        "advice servers 3 pause 500ms every 10s runs 2 latency 5ms..15ms fsync 1ms inflight 0");
     REQUIRE(runner.Recommended(0) != nullptr);
     CHECK(runner.Recommended(0)->varied_value == "600ms..1.2s");
     CHECK(verify::ForecastOf(runner.series().front()).elections_per_day > 8640 / 2);
