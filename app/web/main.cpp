@@ -321,7 +321,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
             .value());
     if (resumes) (void)app::core::ApplySettings(state.value("settings", ""), ui);
     if (resumes && state.contains("link")) {
-        // A reader who has answered gets their answers back.
+        // A reader gets back the solutions of the tasks that they have solved.
         app::core::OpenLink(workspace, ui, state.value("link", ""),
                             {.is_for_student = !ui.progress.places.empty(),
                              .downloaded_path = launch.downloaded_path});

@@ -229,6 +229,8 @@ void DescribeQuestion(Form& form, const MockExam& exam) {
                  HeadingLevel::kMajor,
                  raft::FormatText(_("{attempted} of {all} answered"),
                                   {{"attempted", answered_count}, {"all", count}}));
+    if (index == 0 && !exam.is_submitted)
+        form.Note(_("The exam covers the core lessons, and others that you have finished."));
     if (exam.is_submitted) {
         form.Paragraph(exam.IsRight(index)      ? _("Correct.")
                        : exam.IsAnswered(index) ? _("Incorrect.")
@@ -250,9 +252,10 @@ void DescribeQuestion(Form& form, const MockExam& exam) {
 
 void DescribeScore(Form& form, MockExam& exam) {
     const std::size_t count = exam.questions.size();
-    form.Heading(raft::FormatText(_("Your score: {right} of {all}"),
-                                  {{"right", exam.Score()}, {"all", count}}),
-                 HeadingLevel::kMajor);
+    form.Heading(_("Mock exam"), HeadingLevel::kMajor);
+    form.Paragraph(raft::FormatText(_("Your score: {right} of {all}"),
+                                    {{"right", exam.Score()}, {"all", count}}),
+                   {.is_strong = true, .is_announced = true});
     form.Note(_("Open a question to see its explanation."));
     for (const bool is_right : {false, true}) {
         if (exam.Score() == (is_right ? 0 : count)) continue;

@@ -214,8 +214,9 @@ class PageWriter {
         if (!narration_.takeaway.empty()) {
             Add(texts,
                 raft::FormatText(
-                    narration_.paper_section.empty() ? _("What you have learned")
-                                                     : _("What you have learned ({source})"),
+                    IsExercise()                       ? _("To remember")
+                    : narration_.paper_section.empty() ? _("What you have learned")
+                                                       : _("What you have learned ({source})"),
                     {{"source",
                       CitationText(narration_.paper_section, view_.ui.settings.language)}}),
                 theme_.text_muted, kMinorFontScale);
@@ -234,6 +235,9 @@ class PageWriter {
                 theme_.text, kMinorFontScale, FontKind::kRegular);
         }
         AddLinkToLesson(texts);
+        if (PositionInReview(view_).comes_again)
+            Add(texts, _("You will be asked about this again before the review ends."),
+                theme_.text_muted, kMinorFontScale, FontKind::kRegular);
         // The question leads to the lesson right after this one.
         if (!narration_.next_lesson_teaser.empty() && !SkipsNextLesson(view_))
             Add(texts,
@@ -373,7 +377,8 @@ class PageWriter {
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
                 link("###tell-skip", _("Skip"), PageRequest{Navigation::kNext});
-        } else if (narration_.offers_answer) {
+        } else if (narration_.offers_answer ||
+                   (IsExercise() && narration_.state == State::kQuestion)) {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
                 link("###tell-way", _("Show answer"), PageRequest{Navigation::kShowAnswer});
         } else if (narration_.state == State::kTask) {

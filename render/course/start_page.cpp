@@ -296,8 +296,17 @@ void DescribeChapter(Form& form, const raft::course::LessonTopic& topic,
 }
 
 void DescribeExercises(Form& form) {
-    for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i) {
-        const raft::course::ExerciseSpec spec = RowOf(static_cast<raft::course::Exercise>(i));
+    std::vector<raft::course::ExerciseSpec> specs;
+    for (std::size_t i = 0; i < raft::course::kExerciseCount; ++i)
+        specs.push_back(RowOf(static_cast<raft::course::Exercise>(i)));
+    // In the order of the course. The kind that has no lesson comes last.
+    const auto& scenarios = form.view.app_state.scenarios;
+    std::ranges::stable_sort(specs, {}, [&](const raft::course::ExerciseSpec& spec) {
+        return std::ranges::find_if(scenarios, [&](const Scenario& lesson) {
+            return lesson.InCourse() && lesson.lesson_number == spec.lesson_number;
+        });
+    });
+    for (const raft::course::ExerciseSpec& spec : specs) {
         const std::string number = spec.lesson_number;
         FormRow row{.title = spec.title, .ink = Ink::kMuted, .is_compact = true};
         if (!number.empty()) row.tag = raft::FormatText(_("Lesson {n}"), {{"n", number}});
@@ -425,6 +434,16 @@ void BeginReview(const View& view, const raft::course::ReviewOffer& offer) {
     OpenAndClose(view, {offer.question_ids.front()});
 }
 
+void DescribeFinishedReview(Form& form, std::size_t due_lesson_count) {
+    const View& view = form.view;
+    form.Paragraph(
+        due_lesson_count == 0
+            ? view.Say(_("Review finished. Nothing else is due today."))
+            : view.translator.Count(due_lesson_count, _("Review finished. {n} more lesson is due."),
+                                    _("Review finished. {n} more lessons are due.")),
+        {.ink = Ink::kGood, .is_strong = true, .is_announced = true});
+}
+
 void DescribeTopic(Form& form, const Topic& topic) {
     const View& view = form.view;
     for (const std::size_t i : topic.scenario_indexes)
@@ -437,15 +456,16 @@ void DescribeIntroduction(Form& form, const raft::course::ReviewOffer& review) {
     form.Heading(_("See how Raft works"), HeadingLevel::kTitle);
     form.Paragraph(_("Watch a cluster elect a leader. Then try to break it."), {Ink::kMuted});
     const CourseStep step = NextCourseStep(view);
-    const float share = review.is_due ? 0.5F : 1;
+    const float share = review.is_due() ? 0.5F : 1;
     if (form.Button(step.label, {.is_primary = true, .share = share, .id = "lesson"}))
         TakeCourseStep(view);
-    if (review.is_due) {
+    if (review.is_due()) {
         const std::string label = view.translator.Count(
             review.question_ids.size(), _("Review: {n} question"), _("Review: {n} questions"));
         if (form.Button(label, {.is_primary = true, .share = share, .id = "review"}))
             BeginReview(view, review);
     }
+    if (review.follows_another) DescribeFinishedReview(form, review.due_lesson_count);
     if (step.lesson != nullptr && (step.lesson->lesson_number != "0" || step.page > 1)) {
         form.Note(raft::FormatText(_("Up next: {lesson}"),
                                    {{"lesson", TitleRowOf(view, *step.lesson).title}}));
@@ -496,15 +516,15 @@ void DescribePractice(Form& form, const raft::course::ReviewOffer& review) {
     const View& view = form.view;
     form.NewLine();
     if (!review.question_ids.empty()) {
-        if (!review.is_due && form.Button(_("Review early"), {.is_link = true}))
+        if (!review.is_due() && form.Button(_("Review early"), {.is_link = true}))
             BeginReview(view, review);
         if (form.Button(_("What you have learned", "in all lessons"), {.is_link = true}))
             view.Open(Screen::kTakeaways);
     }
+    if (form.Button(_("Mock exam"), {.is_link = true})) view.Open(Screen::kMockExam);
     bool& lists_exercises = view.ViewState<StartPage>().lists_exercises;
     if (form.Button(_("Exercises"), {.is_link = true, .is_on = lists_exercises}))
         lists_exercises = !lists_exercises;
-    if (form.Button(_("Mock exam"), {.is_link = true})) view.Open(Screen::kMockExam);
     if (lists_exercises) DescribeExercises(form);
 }
 

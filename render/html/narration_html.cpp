@@ -193,6 +193,11 @@ void WriteStatusRow(const View& view, HtmlWriter& html) {
 }
 
 std::string PageNumberText(const View& view) {
+    if (const auto review = PositionInReview(view); review.number > 0) {
+        return view.translator.Say(
+            _("Question {n} of {all}"),
+            {{"n", std::to_string(review.number)}, {"all", std::to_string(review.question_count)}});
+    }
     const Narration& narration = view.app_state.narration;
     return view.translator.Say(
         _("Page {n} of {all}"),

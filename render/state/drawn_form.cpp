@@ -281,10 +281,10 @@ class DrawnForm final : public Form {
         const float y = corner.y + size * kFormLinePitch / 2;
         std::optional<Icon> icon = row.icon;
         if (row.is_expanded) icon = *row.is_expanded ? Icon::kCaretDown : Icon::kCaretRight;
-        const Ink icon_ink = icon == Icon::kCheck                             ? Ink::kGood
-                             : icon == Icon::kCross || icon == Icon::kWarning ? Ink::kBad
-                             : row.is_compact && icon != Icon::kCircle        ? Ink::kAccent
-                                                                              : Ink::kMuted;
+        const Ink icon_ink = icon == Icon::kCheck                      ? Ink::kGood
+                             : icon == Icon::kCross                    ? Ink::kBad
+                             : row.is_compact && icon != Icon::kCircle ? Ink::kAccent
+                                                                       : Ink::kMuted;
         if (icon)
             DrawIcon(canvas, *icon, {box.min.x + indent / 2, y}, size * 0.75F, ColorOf(icon_ink));
         DrawTag(tag, row.ink, box.max.x - theme_.spacing.tight, y);

@@ -228,10 +228,9 @@ class HtmlForm final : public Form {
     bool Row(const FormRow& row) override {
         radio_set_count_ += 1;
         const std::string key = Key(row.title, row.id);
-        const char* const verdict = row.icon == Icon::kCheck     ? " done"
-                                    : row.icon == Icon::kCross   ? " missed"
-                                    : row.icon == Icon::kWarning ? " weak"
-                                                                 : "";
+        const char* const verdict = row.icon == Icon::kCheck   ? " done"
+                                    : row.icon == Icon::kCross ? " missed"
+                                                               : "";
         html_.Open("div",
                    {{"data-id", key},
                     {"class", std::string(row.is_compact ? "compact row" : "row") + verdict}});

@@ -22,7 +22,7 @@ namespace {
 using State = raft::course::Narration::State;
 
 const std::string kLessonId = "lesson-01-leader-election";
-constexpr const char* kAssignment = R"(# lesson: X
+constexpr const char* kOwnLesson = R"(# lesson: X
 cluster 3
 say "Three servers."
 run 1ms
@@ -115,7 +115,7 @@ TEST_CASE("address: it neither finishes a lesson nor counts as an attempt") {
 }
 
 TEST_CASE("address: it leads to any page of a teacher's lesson") {
-    const std::string link = core::FormatLink({.embedded_script = kAssignment, .page = 3});
+    const std::string link = core::FormatLink({.embedded_script = kOwnLesson, .page = 3});
     Tab tab;
     tab.Open(link);
     CHECK(tab.Address() == link);

@@ -393,7 +393,8 @@ void Trial::GoOnAfterClosing() {
     if (!reads_ || page < 2) return;
     if (const std::size_t again = workspace_.run().narration().page; again != page)
         Fail("page " + std::to_string(page) + " became " + std::to_string(again));
-    if (is_lesson && workspace_.run().lesson().lesson_runner().answers().size() < answers.size())
+    const auto& resumed = workspace_.run().lesson().lesson_runner().answers();
+    if (is_lesson && !std::ranges::is_permutation(answers, resumed))
         Fail("a solution or a chosen rule is lost");
 }
 

@@ -122,6 +122,7 @@ TEST_CASE("review: a miss leads to its lesson's page, and comes again, also on t
     CHECK(student.workspace.run().narration().lesson_number == lesson);
     CHECK(student.workspace.run().narration().page > 2);
     student.Press(ImGuiKey_Escape);
+    CHECK(FindFrameText("askedaboutthisagain"));
     student.Click("Nextquestion");
     CHECK(FindFrameText("2/3"));
     student.Answer(true);
@@ -131,6 +132,7 @@ TEST_CASE("review: a miss leads to its lesson's page, and comes again, also on t
     student.Answer(true);
     student.Click("Finishthereview");
     CHECK(FindFrameText("Reviewearly"));
+    CHECK(FindFrameText("Nothingelseisduetoday"));
     CHECK_FALSE(FindFrameText("Resume"));
 
     student.ui.today += 1;
@@ -151,6 +153,22 @@ TEST_CASE(
     CHECK(student.ui.progress.PlaceInCourse().lesson_id.empty());
     student.Press(ImGuiKey_Escape);
     CHECK(student.workspace.place().screen == views::Screen::kTakeaways);
+}
+
+TEST_CASE("practice: looking up a rule neither begins nor finishes its lesson") {
+    ReturningStudent student;
+    student.ui.progress = {};
+    student.workspace.OpenScreen(views::Screen::kRun);
+    student.workspace.Open(views::OpenScenario{"practice:what-a-crash-loses:3:1"}, {});
+    student.Settle();
+    student.Answer(false);
+    student.Click("Lesson14");
+    while (student.workspace.run().narration().state != State::kEnded) {
+        student.workspace.Apply(views::PageRequest{});
+        student.Settle();
+    }
+    CHECK(student.ui.progress.completed_ids.empty());
+    CHECK(student.ui.progress.places.empty());
 }
 
 }  // namespace app::practice_test

@@ -1029,8 +1029,8 @@ if (name === 'chromium') {
     return JSON.parse(localStorage.getItem('raftarium progress'))[1].map(row => row.slice(2));
   };
 
-  // Runs in the page. Takes one step in a review, with `luck` from 0 to 1. If that was an answer,
-  // returns its question and whether it was right.
+  // Runs in the page. Takes one step in a lesson or a review, with `luck` from 0 to 1. If that was an
+  // answer, returns its question and whether it was right.
   const studyOneStep = luck => {
     const find = pattern => [...content.querySelectorAll('button')].find(one => pattern.test(one.textContent));
     const press = button => {
@@ -1039,13 +1039,16 @@ if (name === 'chromium') {
     };
     const question = /^#(.*)&page=/.exec(location.hash)?.[1];
     const choices = [...content.querySelectorAll('.choices button')];
-    if (!hasLayout('lesson')) return void press(find(/^Review/));
-    if (choices.length === 0) return void press(content.querySelector('.primary'));
+    if (!hasLayout('lesson')) return void press(find(/^Review/) ?? find(/^(Start|Continue) the course/));
+    if (find(/^Next lesson/)) return void press(find(/^Back/));
+    if (find(/^(Skip|Show solution)/) || choices.length === 0)
+      return void press(find(/^(Skip|Show solution)/) ?? content.querySelector('.primary'));
     press(choices[Math.floor(luck * choices.length)]);
     return {question: decodeURIComponent(question), isRight: /Correct\./.test(content.textContent)};
   };
 
-  testAll('no sequence of answers, reloads, Back, Forward and new tabs loses an answer', async () => {
+  // Studies at random, with reloads, Back, Forward and new tabs, in a lesson or else in reviews.
+  const studyAtRandom = async isLesson => {
     let seed = Number(process.env.RAFTARIUM_WEB_SEED ?? 1);
     const random = () => (seed = seed * 48271 % 2147483647) / 2147483647;
     const {url} = await site({still: true, size: [240, 240], also: () => {
@@ -1057,18 +1060,25 @@ if (name === 'chromium') {
     const open = async address => { await browser.go(url + address); await waitForStart(); };
     const waitForAddress = () => waitInPage('the page that the address names', () => {
       advance();
-      return !hasLayout('busy') && hasLayout('lesson') === /&page=\w+$/.test(location.hash);
+      const [page, count] = header.querySelector('.progress')?.textContent.split('/') ?? [];
+      const named = /&page=(\w+)$/.exec(location.hash)?.[1];
+      // A review counts questions, and a scene keeps the address of its question.
+      if (!page || !location.hash.startsWith('#lesson'))
+        return !hasLayout('busy') && hasLayout('lesson') === Boolean(named);
+      return !hasLayout('busy') && (named === page || (named === 'end' && page === count));
     });
     const tabs = [await browser.send('/window')];
     const firstAttempts = new Map();
     const steps = [];
-    await open('');
-    // All questions on these lessons are answered with buttons.
-    await run(ids => {
-      localStorage.setItem('raftarium progress', JSON.stringify([1, [], ids]));
-      shareProgress();
-    }, ['lesson-07-log-repair', 'lesson-18-leases', 'lesson-21-single-server-changes']);
-    await waitForText('Review: 5 questions');
+    await open(isLesson ? `${kElectionLesson}&page=1` : '');
+    if (!isLesson) {
+      // All questions on these lessons are answered with buttons.
+      await run(ids => {
+        localStorage.setItem('raftarium progress', JSON.stringify([1, [], ids]));
+        shareProgress();
+      }, ['lesson-07-log-repair', 'lesson-18-leases', 'lesson-21-single-server-changes']);
+      await waitForText('Review: 5 questions');
+    }
     for (let i = 0; i < (runsExtended ? 200 : 70); ++i) {
       const draw = random();
       const [before, index, isLast] = await run(() => [location.hash, entryIndex, !navigation.canGoForward]);
@@ -1106,13 +1116,15 @@ if (name === 'chromium') {
         assert.fail(`${error.message}, after ${steps.join(', ')}; at ${shown}`);
       });
     }
-    assert.ok(firstAttempts.size >= 3 && tabs.length === 3, steps.join(', '));
+    assert.ok(firstAttempts.size >= (isLesson ? 1 : 3) && tabs.length === 3, steps.join(', '));
     for (const tab of tabs.reverse()) {
       await switchTo(tab);
-      assert.deepEqual(new Map(await run(savedResults)), firstAttempts);
+      if (!isLesson) assert.deepEqual(new Map(await run(savedResults)), firstAttempts);
       if (tab !== tabs.at(-1)) await closeWindow();
     }
-  });
+  };
+  testAll('a lesson shows the page of its address, after any navigation', () => studyAtRandom(true));
+  testAll('no navigation in any tab loses an answer of a review', () => studyAtRandom(false));
 
   testAll('an exam continues after a reload, and counts toward its topics', async () => {
     await visit('#open=exam', {size: null, still: true});

@@ -82,6 +82,7 @@ class Run {
     [[nodiscard]] Revision revision() const;
     // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.
     [[nodiscard]] bool is_unchanged_since_link() const { return linked_revision_ == revision(); }
+    [[nodiscard]] bool was_opened_by_link() const { return linked_revision_.has_value(); }
     void MarkAsLinked();
 
   private:

@@ -50,11 +50,12 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
         return;
     }
     if (now.number == before.number && now.answers == before.answers) return;
-    // The course continues where the student left it to look something up.
+    // A student who looks up one page has neither begun nor finished its lesson.
     const Run* const origin = workspace.script_origin();
-    const bool is_looked_up = origin != nullptr && (RecordsAnswers(origin->script().kind) ||
-                                                    progress.completed_ids.contains(id));
-    const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson && !is_looked_up;
+    if (origin != nullptr && run.was_opened_by_link()) return;
+    // The course continues where the student left it to read another lesson.
+    const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
+                              (origin == nullptr || !RecordsAnswers(origin->script().kind));
     if (is_builtin && lesson_runner.ended()) progress.FinishLesson(id, ui.today);
     progress.MergePlace(TextHashOf(script), {progress.Tick(), is_in_course ? id : "",
                                              lesson_runner.ended() ? 0 : now.number, now.answers});

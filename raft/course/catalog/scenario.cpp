@@ -149,7 +149,7 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     for (std::size_t i = 0; i < descriptions.size(); ++i) {
         scenario.description.Write(static_cast<Language>(i), std::move(descriptions[i]));
     }
-    if (scenario.InCourse()) scenario.reviewed_pages = ReadReviewedPages(scenario);
+    if (!scenario.lesson_number.empty()) scenario.reviewed_pages = ReadReviewedPages(scenario);
     return scenario;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 #include <variant>
 
 #include "raft/course/lessons/choices.h"
@@ -19,7 +20,10 @@ namespace {
 // that go with them. The solutions of earlier tasks remain, as ordinary commands.
 std::string SetupLines(const sim::Script& script, std::size_t prompt) {
     std::string lines;
+    bool has_cluster = false;
     for (const sim::Script::Line& line : std::span(script.lines).first(prompt)) {
+        // Earlier clusters would only make the picture say "Example 2".
+        if (line.command.Is<sim::MakeCluster>() && std::exchange(has_cluster, true)) lines.clear();
         const sim::CommandEffect effect = EffectOf(line.command);
         const bool is_part_of_page =
             effect == sim::CommandEffect::kNarration || effect == sim::CommandEffect::kPageDetail ||
@@ -61,6 +65,7 @@ std::optional<std::string> LessonExcerpt(std::span<const Scenario> scenarios, st
     sim::Say introduction{page->introduction};
     if (const sim::Say* const own = SayAbove(script, prompt)) introduction.subjects = own->subjects;
     return "# exercise: yes\n# taught-in: " + lesson->lesson_number + "\n" +
+           (lesson->use_student_names ? "# names: class\n" : "") +
            HeaderComments("title", lesson->title) + HeaderComments("learned", lesson->takeaway) +
            SetupLines(script, prompt) + sim::Print(introduction) + "\n" +
            PromptLines(script, prompt);

@@ -528,7 +528,8 @@ void LessonRunner::ShowAnswer(Run run) {
             selected_choices_[i] =
                 current_page().choices[i].verdict == sim::Choice::Verdict::kRight;
         JudgeSelection(run);
-    } else if (const SavedAnswer* const own = SavedAnswerOfPage()) {
+    } else if (const SavedAnswer* const own = SavedAnswerOfPage();
+               own != nullptr && own->choice_index < current_page().choices.size()) {
         Answer(run, own->choice_index);  // The lesson is being resumed.
     } else {
         Answer(run, RightChoice().value_or(0));

@@ -236,7 +236,7 @@ std::optional<Question> AskWhoCanWin(Rng& rng, ExerciseParams params) {
     for (const NodeId id : draft.Ids())
         choices.push_back(AttemptOf(draft, id, Contains(winners, id)));
     draft.Do("show ring logs terms")
-        .Ask(_("Which servers can be elected next? Select all that apply."));
+        .Ask(_("Which running servers can be elected next? Select all that apply."));
     QuestionWriter writer(draft);
     writer.OfferServers(rng, choices);
     WriteWhoCanWin(writer, draft);

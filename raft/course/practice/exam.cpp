@@ -55,7 +55,7 @@ LocalizedText ExamInstructions(bool has_figure) {
                                 "[1 1 3] stands for three entries with the terms 1, 1 and 3."));
 }
 
-std::vector<Exercise> ExamTopicsOn(const std::vector<std::string>& lesson_numbers) {
+static std::vector<Exercise> ExamTopicsOn(const std::vector<std::string>& lesson_numbers) {
     std::vector<Exercise> topics;
     for (const Exercise topic : kExamTopics) {
         if (Covers(lesson_numbers, RowOf(topic).lesson_number)) topics.push_back(topic);

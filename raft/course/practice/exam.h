@@ -42,10 +42,8 @@ struct MockExam {
     [[nodiscard]] std::size_t Score() const;  // The number of right answers.
 };
 
-// Returns those of `kExamTopics` that are about these lessons, or all if the list is empty.
-[[nodiscard]] std::vector<Exercise> ExamTopicsOn(const std::vector<std::string>& lesson_numbers);
-// Returns an exam with one question on each of those topics, in random order. It asks only about
-// the rules of those lessons. Deterministic on all platforms.
+// Returns an exam with one question on each of `kExamTopics` that is about these lessons, or on all
+// if the list is empty, in random order. Deterministic on all platforms.
 // REQUIRES: `lesson_numbers` is empty, or has all core lessons.
 [[nodiscard]] MockExam MakeMockExam(std::uint64_t seed,
                                     const std::vector<std::string>& lesson_numbers);

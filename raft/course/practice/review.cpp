@@ -54,7 +54,8 @@ Schedule ScheduleOf(std::span<const Scenario> scenarios, const StudentProgress& 
     for (const Result& result : progress.results) {
         const std::string_view kind = ExerciseKindIn(result.scenario_id);
         const auto found = lessons.find(kind.empty() ? result.scenario_id : kind);
-        if (found == lessons.end()) continue;
+        if (found == lessons.end() || (!kind.empty() && !ParseExerciseId(result.scenario_id)))
+            continue;
         LessonSchedule& lesson = schedule.lessons[found->second];
         if (kind.empty() || !result.is_correct) {
             lesson = {.start = result.day};
@@ -128,9 +129,11 @@ ReviewOffer NewReview(std::span<const Scenario> scenarios, const StudentProgress
         if (progress.completed_ids.contains(lesson.id))
             AddCandidates(candidates, lesson, schedule, today);
     }
+    ReviewOffer offer;
+    for (const Candidate& candidate : candidates)
+        offer.due_lesson_count += candidate.round == 0 && candidate.urgency != kEarly ? 1 : 0;
     std::ranges::sort(candidates);
     candidates.resize(std::min(candidates.size(), kReviewLength));
-    ReviewOffer offer{.is_due = !candidates.empty() && candidates.front().urgency != kEarly};
     // In the order of the course, one question's topic would hint at the next.
     Rng rng(std::uint64_t{today} << 32U ^ progress.clock);
     rng.Shuffle(candidates);
@@ -167,8 +170,11 @@ std::vector<std::string> Unanswered(std::vector<std::string> ids, const StudentP
 ReviewOffer OfferedReview(std::span<const Scenario> scenarios, const StudentProgress& progress,
                           Day today) {
     std::vector<std::string> rest = Unanswered(QuestionsOfReview(progress), progress);
-    if (rest.empty() || progress.review.day != today) return NewReview(scenarios, progress, today);
-    return {.question_ids = std::move(rest), .is_due = true, .is_begun = true};
+    const bool is_of_today = progress.review.day == today && rest != progress.review.question_ids;
+    if (is_of_today && !rest.empty()) return {.question_ids = std::move(rest), .is_begun = true};
+    ReviewOffer offer = NewReview(scenarios, progress, today);
+    offer.follows_another = is_of_today;
+    return offer;
 }
 
 ReviewPosition PositionInReview(const StudentProgress& progress, std::string_view question_id) {
@@ -178,6 +184,7 @@ ReviewPosition PositionInReview(const StudentProgress& progress, std::string_vie
     const std::vector<std::string> rest = Unanswered(ids, progress);
     return {.number = static_cast<std::size_t>(question - ids.begin()) + 1,
             .question_count = ids.size(),
+            .comes_again = std::ranges::count(ids, SimilarQuestion(question_id)) > 0,
             .next_id = rest.empty() ? "" : rest.front()};
 }
 

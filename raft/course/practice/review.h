@@ -24,13 +24,17 @@ constexpr std::size_t kReviewLength = 5;
 
 struct ReviewOffer {
     std::vector<std::string> question_ids{};  // Empty if no lesson is finished.
-    bool is_due = false;                      // Otherwise the student would review early.
     bool is_begun = false;                    // The questions are the rest of the latest review.
+    bool follows_another = false;             // A review that was begun today has been finished.
+    std::size_t due_lesson_count = 0;         // 0 if `is_begun`.
+
+    // If not, the student would review early.
+    [[nodiscard]] bool is_due() const { return is_begun || due_lesson_count > 0; }
 };
 
-// Returns the rest of a review that was begun today, or else a new one. That has the kinds of
-// exercise that were missed before today first, then those of the lessons that are due, and then
-// those that were asked longest ago.
+// Returns the rest of a review that was begun today and has an answer, or else a new one. That has
+// the kinds of exercise that were missed before today first, then those of the lessons that are
+// due, and then those that were asked longest ago.
 [[nodiscard]] ReviewOffer OfferedReview(std::span<const Scenario> scenarios,
                                         const StudentProgress& progress, Day today);
 
@@ -39,7 +43,8 @@ struct ReviewOffer {
 struct ReviewPosition {
     std::size_t number = 0;  // From 1; 0 if the review does not have the question.
     std::size_t question_count = 0;
-    std::string next_id{};  // The first question without an answer; empty if there is none.
+    bool comes_again = false;  // It was missed, and is one of the first questions.
+    std::string next_id{};     // The first question without an answer; empty if there is none.
 };
 [[nodiscard]] ReviewPosition PositionInReview(const StudentProgress& progress,
                                               std::string_view question_id);

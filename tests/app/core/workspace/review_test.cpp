@@ -83,8 +83,8 @@ class GeneratedStudent {
         for (const auto& [kind, day] : miss_days_) {
             if (day != student_.today) waiting.insert(kind);
         }
-        if (!waiting.empty()) REQUIRE(student_.offer().is_due);
-        if (student_.offer().is_due && !random_.OneIn(4)) Review(waiting);
+        if (!waiting.empty()) REQUIRE(student_.offer().is_due());
+        if (student_.offer().is_due() && !random_.OneIn(4)) Review(waiting);
         for (std::size_t count = random_.Below(6); count > 0 && !unread_.empty(); --count) {
             student_.Finish(unread_.front());
             unread_.erase(unread_.begin());
@@ -95,7 +95,7 @@ class GeneratedStudent {
     std::set<const Scenario*> CatchUp() {
         REQUIRE(unread_.empty());
         student_.today += 1;
-        for (int count = 0; student_.offer().is_due; ++count) {
+        for (int count = 0; student_.offer().is_due(); ++count) {
             REQUIRE(count < 12);
             for (const std::string& id : student_.ReviewWithoutMiss())
                 reviewed_.insert(&LessonOf(id));
@@ -159,7 +159,7 @@ TEST_CASE("review: the intervals grow, a miss resets them, and reviewing early p
     student.Finish("8");
     const auto days_until_due = [&] {
         const Day start = student.today;
-        for (; !student.offer().is_due; student.today += 1) student.ReviewWithoutMiss();
+        for (; !student.offer().is_due(); student.today += 1) student.ReviewWithoutMiss();
         return student.today - start;
     };
     for (const Day interval : {1U, 3U, 7U, 14U, 30U, 60U, 60U}) {
@@ -188,14 +188,22 @@ TEST_CASE("review: after a wrong clock or a long absence, one review restores th
         Student student;
         for (const char* const number : {"0", "1", "2", "3", "4"}) student.Finish(number);
         student.today = later_day;
-        REQUIRE(student.offer().is_due);
+        REQUIRE(student.offer().is_due());
         std::set<const Scenario*> lessons;
         for (const std::string& id : student.ReviewWithoutMiss()) lessons.insert(&LessonOf(id));
         CHECK(lessons.size() == 5);
-        CHECK_FALSE(student.offer().is_due);
+        CHECK_FALSE(student.offer().is_due());
         student.today += 3;
-        CHECK(student.offer().is_due);
+        CHECK(student.offer().is_due());
     }
+}
+
+TEST_CASE("review: a damaged result is ignored") {
+    Student student;
+    student.Finish("8");
+    student.progress.RecordAnswer("practice:who-can-win:7:9", false, student.today);
+    student.today += 1;
+    CHECK(core::LoadBuiltin(student.offer().question_ids.at(0)).ok());
 }
 
 TEST_CASE("review: one that was interrupted goes on for the rest of the day") {
@@ -203,6 +211,7 @@ TEST_CASE("review: one that was interrupted goes on for the rest of the day") {
     for (const char* const number : {"0", "1"}) student.Finish(number);
     const Lines ids = student.offer().question_ids;
     student.progress.review = {student.progress.Tick(), student.today, ids};
+    CHECK_FALSE(student.offer().is_due());  // The student has only looked at it.
     student.progress.RecordAnswer(ids[0], true, student.today);
     CHECK(student.offer().question_ids == Lines(ids.begin() + 1, ids.end()));
     student.today += 1;
@@ -213,7 +222,7 @@ TEST_CASE("review: every lesson has a question, which runs by itself and is expl
     std::set<std::string> kinds;
     for (const Scenario& lesson : core::Scenarios()) {
         CAPTURE(lesson.id);
-        CHECK(lesson.reviewed_pages.empty() != lesson.InCourse());
+        CHECK(lesson.reviewed_pages.empty() == lesson.topic_id.empty());
         for (const raft::course::ReviewedPage& page : lesson.reviewed_pages) {
             CAPTURE(page.exercise_kind);
             kinds.insert(page.exercise_kind);
