@@ -514,6 +514,7 @@ Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const cor
 // Like `WriteFigure` for the summary of `run`, or writes the script from which that is drawn.
 Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const RenderOptions& options,
                           PendingFiles* pending) {
+    if (run.cluster().imported_trace()) return Error{_("--summary is only for a script")};
     const exports::FigureOptions& chosen = *options.figure;
     const auto range = core::RangeOf(run.script(), chosen.range_start, chosen.range_end);
     if (!range.ok()) return Error{range.error()};
@@ -604,14 +605,12 @@ Result<bool> WriteVideo(core::Workspace& workspace, const views::UiState& ui,
 raft::LocalizedText CheckPageNumber(const core::Run& run, std::size_t text_count,
                                     const RenderOptions& options) {
     const bool has_summary = HasClosingPage(run.script().kind);
-    if (*options.page > 0 && *options.page <= text_count + (has_summary ? 1 : 0)) return {};
+    const std::size_t last_page = text_count + (has_summary ? 1 : 0);
+    if (*options.page > 0 && *options.page <= last_page) return {};
     return raft::FormatText(
-        has_summary ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
-                    : _("there is no page {page}: {file} has {n} texts"),
-        {{"page", *options.page},
-         {"file", options.input_path},
-         {"n", text_count},
-         {"end", text_count + 1}});
+        last_page == 0 ? _("there is no page {page}: {file} has no texts")
+                       : _("there is no page {page}: the last page of {file} is {last}"),
+        {{"page", *options.page}, {"file", options.input_path}, {"last", last_page}});
 }
 
 // Returns an error if `path` holds the script, or anything else that must not be replaced.

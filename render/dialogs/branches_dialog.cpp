@@ -342,7 +342,7 @@ void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
                                view.PostIntent(ResolveDamagedFile{true});
                            }});
     }
-    DrawModalQuestion(view, _("This file is damaged"), paragraphs, buttons);
+    DrawModalQuestion(view, _("This file has an error"), paragraphs, buttons);
 }
 
 void DrawConfirmation(const View& view, Vec2 /*screen*/) {

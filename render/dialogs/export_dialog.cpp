@@ -942,7 +942,9 @@ class ExportSheet {
         const bool fits_one_line = form_.room().x >= 500 * theme_.scale;
         const std::vector<OfferedMoment*> moments = PanelMoments();
         // The label of a group would take the room that the captions need.
-        form_.Paragraph(_("Titles and captions"), {.is_strong = true, .is_small = true});
+        form_.Paragraph(is_summary() ? _("Titles and captions: a draft to check and edit")
+                                     : _("Titles and captions"),
+                        {.is_strong = true, .is_small = true});
         for (std::size_t i = 0; i < moments.size(); ++i) {
             FigureMoment& panel = *moments[i]->panel;
             const FigureMoment before = panel;

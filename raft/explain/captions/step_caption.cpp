@@ -358,8 +358,8 @@ bool IsNeverOmitted(const Fact& fact) {
         const auto* const change = NodeEventAs<LogChanged>(*report->event);
         return change != nullptr && change->is_truncation();
     }
-    return fact.Is<Violated, SteppedDown, Overwritten, Crashed>() || fact.is_stale_read() ||
-           AppendsNoopOnDemand(fact);
+    return fact.Is<Violated, SteppedDown, Overwritten, Crashed, Campaigned, Elected>() ||
+           fact.is_stale_read() || AppendsNoopOnDemand(fact);
 }
 
 // ---- Wording ----
@@ -551,7 +551,10 @@ LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const
 LocalizedText DetailsOf(const FactText& text, const StepFacts& step, const Simulation& sim) {
     LocalizedText others;
     for (const Fact& fact : std::span(step).subspan(1)) {
-        if (!IsNeverOmitted(fact)) continue;
+        // An action outweighs its consequences, of which the main one must not go untold.
+        const bool is_consequence = &fact == &step[1] && step.front().Is<facts::Acted>() &&
+                                    WeightOf(fact, sim) >= Weight::kAnswer;
+        if (!IsNeverOmitted(fact) && !is_consequence) continue;
         const FactText other = DescribeFact(fact);
         // The explanation of a crash names the entries that it has lost.
         others = JoinSentences(

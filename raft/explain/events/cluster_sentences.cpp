@@ -38,7 +38,8 @@ RuleCitation SourceOf(ReadMode mode) {
                     "§8", "§6.4"};
         case ReadMode::kLease:
             return {_("A lease lets the leader serve reads without contacting other servers. It is "
-                      "safe only while clock drift is bounded."),
+                      "safe only while clock drift is bounded. Without a lease, the leader uses "
+                      "ReadIndex."),
                     "§8", "§6.4.1"};
         case ReadMode::kFollowerLease:
             return {_("A follower with a lease serves reads from its own log, because the leader "
@@ -231,8 +232,8 @@ constexpr MsgId kWrongOffset =
     _(": rejected, expected offset {stored} of the snapshot up to index {index}");
 constexpr MsgId kStaleTerm = _(": rejected, stale term");
 constexpr MsgId kCampaignNow = _(": start an election now");
-constexpr MsgId kReadIndexRequest = _(": requests a readIndex for read {read}");
-constexpr MsgId kReadIndexReply = _(": readIndex {index} for read {read}");
+constexpr MsgId kReadIndexRequest = _(": requests a readIndex");
+constexpr MsgId kReadIndexReply = _(": readIndex {index}");
 
 // A reply to a leader of an earlier term has zeros in its echoed fields.
 bool IsToOldLeader(const AppendEntriesReply& reply) {
@@ -299,12 +300,11 @@ struct ContentOf {
     std::string operator()(const TimeoutNow& /*request*/) const {
         return formatter.In(kCampaignNow);
     }
-    std::string operator()(const ReadIndex& request) const {
-        return formatter.FormatText(kReadIndexRequest, {{"read", request.read_id}});
+    std::string operator()(const ReadIndex& /*request*/) const {
+        return formatter.FormatText(kReadIndexRequest, {});
     }
     std::string operator()(const ReadIndexReply& reply) const {
-        return formatter.FormatText(kReadIndexReply,
-                                    {{"read", reply.read_id}, {"index", reply.read_index}});
+        return formatter.FormatText(kReadIndexReply, {{"index", reply.read_index}});
     }
 };
 
@@ -384,12 +384,9 @@ struct FieldLinesOf {
     Lines operator()(const TimeoutNow& /*request*/) const {
         return {_("leadership transfer: start an election now")};
     }
-    Lines operator()(const ReadIndex& request) const {
-        return {FormatText(_("requests a readIndex for read {read}"), {{"read", request.read_id}})};
-    }
+    Lines operator()(const ReadIndex& /*request*/) const { return {_("requests a readIndex")}; }
     Lines operator()(const ReadIndexReply& reply) const {
-        return {FormatText(_("readIndex {index} for read {read}"),
-                           {{"read", reply.read_id}, {"index", reply.read_index}})};
+        return {FormatText(_("readIndex {index}"), {{"index", reply.read_index}})};
     }
 };
 

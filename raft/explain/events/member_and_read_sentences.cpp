@@ -156,8 +156,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ReadJudged&
         event.lease_remaining < 0 && event.lease_remaining > -kNeverHeldThreshold;
     return formatter.Say(
         SpecOf(event.reason).Description(),
-        {{"read", event.read_id},
-         {"index", event.read_index},
+        {{"index", event.read_index},
          {"round", event.round},
          {"other", peer},
          {"asker", has_peer ? formatter.FormatText(kFromRequester, {{"other", peer}}) : ""},

@@ -528,6 +528,11 @@ class FactWording {
         }
         if (reply.status != RequestStatus::kDone || reply.is_duplicate || !text.explanation.empty())
             return text;
+        // The rule is that of the requested mode, but a server without a lease reads in another
+        // way.
+        if ((reply.read_mode == ReadMode::kLease || reply.read_mode == ReadMode::kFollowerLease) &&
+            !answer.used_lease)
+            return text;
         text.reason = reply.read_mode
                           ? DescribeEvent(EventWith(reply)).reason
                           : Rule(_("A write is answered once its entry is committed and applied."));
@@ -560,8 +565,8 @@ class FactWording {
         if (message.fate != MessageFate::kSent) return text;
         if (is_snapshot) {
             text.reason =
-                Rule(_("The leader has discarded entries that the follower needs, so it sends its "
-                       "snapshot instead."));
+                Rule(_("The leader has discarded the entries that it would send next, so it sends "
+                       "its snapshot instead."));
         } else if (fact_.last_index != 0) {
             text.reason = Rule(_("A leader keeps sending entries until they are acknowledged."));
         }
@@ -679,7 +684,7 @@ class FactWording {
         return text;
     }
 
-    // Unlike the event's description, this omits the numbers of the read and the heartbeat round.
+    // Unlike the event's description, this omits the number of the heartbeat round.
     [[nodiscard]] FactText DescribeRead(const Event& event, const ReadJudged& read) const {
         if (read.reason == ReadReason::kWaitsForOwnTerm)
             return {
@@ -756,7 +761,7 @@ class FactWording {
             case VoteVerdict::kLeaderHeard:
                 return _("having recently heard from a leader");
             case VoteVerdict::kLeads:
-                return _("being the leader");
+                return _("because it was itself the leader");
             case VoteVerdict::kRestarted:
                 return _("having just restarted");
             case VoteVerdict::kGranted:
@@ -864,7 +869,7 @@ class FactWording {
                                        "not tell whether it was executed.");
         }
         if (reply.read_mode) {
-            return reply.value ? _("{client} read the value {value} from {server}.")
+            return reply.value ? _("{client} read the value {value} for {entry} from {server}.")
                                : _("{client} read from {server} that {entry} had no value.");
         }
         // A changed rule can keep the duplicate out of the log.

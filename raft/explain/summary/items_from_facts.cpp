@@ -60,9 +60,11 @@ MsgId TitleOfEvent(const Fact& fact) {
     return ReportedBody<DiskEvent>(fact) != nullptr ? _("{server}'s disk") : MsgId();
 }
 
-MsgId TitleOfAction(const facts::Acted& action) {
+LocalizedText TitleOfAction(const facts::Acted& action) {
     const Command& command = action.command;
-    if (command.Is<Partition, Isolate>()) return _("The network splits");
+    if (const auto* const isolation = command.As<Isolate>())
+        return About(isolation->server, _("{server} is cut off"));
+    if (command.Is<Partition>()) return _("The network splits");
     if (command.Is<Cut>()) return action.links.size() > 1 ? _("Links are cut") : _("A link is cut");
     if (const auto* const heal = command.As<Heal>())
         return heal->link ? _("A link heals") : _("The network heals");
@@ -180,13 +182,21 @@ bool BelongTogether(const Fact& fact, const Fact& later) {
            (fact.Is<Voted, LeaderLearned, HeldBack>() && fact.term == later.term);
 }
 
-std::vector<FactGroup> GroupsOf(std::span<const Fact> facts) {
+// A group is told at its last fact, so none reaches across one of `other_items`.
+std::vector<FactGroup> GroupsOf(std::span<const Fact> facts,
+                                std::span<const SummaryItem> other_items) {
     std::vector<FactGroup> groups;
     std::ptrdiff_t interval_start = 0;
     for (const Fact& fact : facts) {
-        auto group = std::find_if(
-            groups.begin() + interval_start, groups.end(),
-            [&](const FactGroup& earlier) { return BelongTogether(earlier.front(), fact); });
+        const auto joins = [&](const FactGroup& earlier) {
+            const auto is_between = [&](const SummaryItem& item) {
+                return !item.is_optional() && earlier.front().event < item.event &&
+                       item.event < fact.event;
+            };
+            return BelongTogether(earlier.front(), fact) &&
+                   std::ranges::none_of(other_items, is_between);
+        };
+        auto group = std::find_if(groups.begin() + interval_start, groups.end(), joins);
         // Do not merge two crashes across another action, whose picture may show the first.
         if (fact.Is<facts::Crashed>() && group != groups.end() && group + 1 != groups.end() &&
             groups.back().front().Is<facts::Reported, facts::Acted>())
@@ -363,8 +373,6 @@ class GroupTeller {
             item_.brief = Say(_("A partition separated {first} from {second}."),
                               {{"first", NamesOfServers(split->sides[is_first ? 0 : 1])},
                                {"second", NamesOfServers(split->sides[is_first ? 1 : 0])}});
-        } else if (const auto* const isolation = command.As<Isolate>()) {
-            item_.title = About(isolation->server, _("{server} is cut off"));
         } else if (command.Is<Drop, Duplicate>()) {
             return RefineMessageFault(/*is_lost=*/command.Is<Drop>());
         } else if (command.Is<Pause, Resume>() && action.effect) {
@@ -502,9 +510,9 @@ class GroupTeller {
                               {{"leader", PrintServer(leader)}});
         }
         // If the leader has not failed, nothing else explains why it is about to be deposed.
-        const bool is_healthy =
-            state.server(leader).up() && state.server(leader).node().role() == Role::kLeader &&
-            WhyNoCommit(state.simulation(), leader).cause > StallCause::kMinority;
+        const bool is_healthy = state.server(leader).up() &&
+                                state.server(leader).node().role() == Role::kLeader &&
+                                ReachesMajority(state.simulation(), leader);
         if (!is_healthy) return;
         item_.weight = context_.shows_logs ? kAside : kContext;
         if (campaign.reason == RoleReason::kManualCampaign)
@@ -912,10 +920,10 @@ class GroupTeller {
         item_.title =
             say(reply.value ? _("{client} reads {key}={value}") : _("{client} finds no {key}"));
         item_.reason =
-            answer.used_lease ? Say(_("{server} relied on its lease, and asked no other server."))
-            : reply.read_mode >= ReadMode::kValidated
-                ? Say(_("{server} answered from its own state, without asking another server."))
-                : _("The read itself is not written to the log.");
+            Say(answer.used_lease ? _("{server} relied on its lease, and asked no other server.")
+                : reply.read_mode >= ReadMode::kValidated
+                    ? _("{server} answered from its own state, without asking another server.")
+                    : MsgId());
         // If a write of the key was committed during the read, the picture makes the result look
         // stale, so explain it.
         const Cluster state = context_.states.After(fact_.event);
@@ -1084,9 +1092,10 @@ LocalizedText TitleOfFact(const Fact& fact) {
     return LocalizedText(TimeText(fact.at));
 }
 
-std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context) {
+std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context,
+                                      std::span<const SummaryItem> other_items) {
     std::vector<SummaryItem> items;
-    for (const FactGroup& group : GroupsOf(context.facts)) {
+    for (const FactGroup& group : GroupsOf(context.facts, other_items)) {
         if (auto item = GroupTeller(context, group).Tell()) items.push_back(*std::move(item));
     }
     return items;

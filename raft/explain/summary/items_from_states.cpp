@@ -315,10 +315,8 @@ class IntervalReader {
         const auto [first, last] = ranges.begin()->second;
         Annotation box =
             BoxAround({}, 1, 0, FormatText(_("from {peer}"), {{"peer", PrintServer(leader)}}));
-        bool is_alike = true;
         bool is_complete = true;
         for (const auto& [id, range] : ranges) {
-            is_alike &= range == ranges.begin()->second;
             is_complete &= range.second == last_old;
             ExtendBox(box, id, range.first, range.second);
         }
@@ -326,15 +324,11 @@ class IntervalReader {
                                 !is_complete || !was_missed ? _("Replication")
                                 : followers.size() == 1     ? _("{servers} catches up")
                                                             : _("{servers} catch up"),
-                                !is_alike ? _("{servers} received missing entries from {leader}.")
-                                : is_complete && was_missed
-                                    ? _("{servers} caught up by receiving {entries} from {leader}.")
-                                    : _("{servers} received {entries} from {leader}."),
-                                followers);
+                                _("{servers} received missing entries from {leader}."), followers);
         item.mark = std::move(box);
         if (followers.size() == 1 &&
             state.server(leader).node().configuration().IsLearner(followers.front())) {
-            item.sentence = Say(_("{servers} received {entries} as a learner, which has no vote."),
+            item.sentence = Say(_("{servers} received entries as a learner, which has no vote."),
                                 state, {leader, first, last}, followers);
         }
     }
@@ -461,7 +455,9 @@ class IntervalReader {
                     Say(_("{leader} sent {entries} again."), state, entries), item.sentence);
             }
         }
-        item.mark = BoxAroundCounted(commit, entries.first, entries.last);
+        // Entries of earlier terms are not committed by counting their copies (§5.4.2).
+        item.mark =
+            BoxAroundCounted(commit, own <= entries.last ? own : entries.first, entries.last);
     }
 
     void TellAppend(const LeaderEntries& committed, bool tells_rounds) {
@@ -967,6 +963,11 @@ std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cl
                                  {"term", term},
                                  {"servers", ListOfServers(followers)}});
     };
+    if (!ReachesMajority(end.simulation(), *leader)) {
+        return SummaryItem{SummaryItem::Weight::kResult, end.last_event(),
+                           say(_("{leader} cannot commit")),
+                           say(_("{leader} no longer reached a majority."))};
+    }
     return SummaryItem{
         SummaryItem::Weight::kResult, end.last_event(), say(_("{leader} stays leader")),
         say(_("{leader} remained the leader of term {term}, and {servers} followed it."))};

@@ -268,7 +268,7 @@ std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRan
     for (SummaryItem& item : items) {
         if (item.is_commit) item.event = context.states.Before(item.event).last_event() + 1;
     }
-    std::ranges::move(ItemsOfFacts(context), std::back_inserter(items));
+    std::ranges::move(ItemsOfFacts(context, items), std::back_inserter(items));
     ShortenChurns(context, items);
     std::ranges::stable_sort(items, {}, &SummaryItem::event);
     if (range.has_violation) {
@@ -484,12 +484,16 @@ bool ConcernsValues(const Fact& fact) {
            (answer != nullptr && (answer->operation.is_read || answer->reply->is_duplicate));
 }
 
-Summary SummaryOfOutline(const FactLog& log, EventId after_event, StateFinder& states,
+Summary SummaryOfOutline(const FactsOfRange& range, EventId after_event, StateFinder& states,
                          bool shows_logs) {
     const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
-    return {.steps = OutlineOf(log, {.after_event = after_event, .end_of_input = end_of_input}),
-            .shows_logs = shows_logs,
-            .shows_commit_indexes = true};
+    std::vector<SummaryStep> steps =
+        OutlineOf(range.log, {.after_event = after_event, .end_of_input = end_of_input});
+    // The log may go on beyond the first violation.
+    std::erase_if(steps, [&](const SummaryStep& step) {
+        return step.last_event > end_of_input(range.last_event);
+    });
+    return {.steps = std::move(steps), .shows_logs = shows_logs, .shows_commit_indexes = true};
 }
 
 }  // namespace
@@ -568,10 +572,14 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
     context.shows_logs =
         context.HasEntriesToShow(states.After(range.last_event)) ||
         std::ranges::any_of(range.facts, &Fact::Is<facts::Overwritten, facts::Requested>);
-    if (range.has_violation && range.log.is_hand_delivered())
-        return SummaryOfOutline(range.log, after_event, states, context.shows_logs);
+    const std::vector<SummaryItem> items = ItemsInDetail(context, range);
+    // If no item tells what has led to the violation, the outline does.
+    const bool lacks_cause =
+        std::ranges::count(items, SummaryItem::Weight::kFailure, &SummaryItem::weight) == 1;
+    if (range.has_violation && (range.log.is_hand_delivered() || lacks_cause))
+        return SummaryOfOutline(range, after_event, states, context.shows_logs);
 
-    std::vector<StepDraft> drafts = DraftsOf(ItemsInDetail(context, range), states);
+    std::vector<StepDraft> drafts = DraftsOf(items, states);
     const auto first_complete = std::ranges::find_if(
         drafts, [&](const StepDraft& draft) { return draft.main.event > range.after_event; });
     if (range.after_event > after_event && first_complete != drafts.end())

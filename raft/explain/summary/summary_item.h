@@ -114,8 +114,9 @@ struct RunInterval {
     bool is_interrupted = false;  // A crash, a cut, a won election or the run's end follows.
 };
 
-// Both return their items in any order.
-[[nodiscard]] std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context);
+// Both return their items in any order. `other_items` are those of the intervals.
+[[nodiscard]] std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context,
+                                                    std::span<const SummaryItem> other_items);
 [[nodiscard]] std::vector<SummaryItem> ItemsOfIntervals(const SummaryContext& context,
                                                         std::span<const RunInterval> intervals);
 // Returns a closing item about the final state `end`, if one is needed. `last` is the last item so

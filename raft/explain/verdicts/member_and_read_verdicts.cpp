@@ -198,72 +198,72 @@ constexpr RuleCitation kReadBeforeCommitBug = {
 constexpr VerdictSpec<ReadReason> kReadReasons[] = {
     {ReadReason::kRoundBegun, "round-started", kPlain, kNormal,
      {Rule::kConfirmLeadership, kWaiting},
-     _("{server} set readIndex = {index} for read {read}{asker} and started heartbeat round "
+     _("{server} set readIndex = {index} for a read{asker} and started heartbeat round "
        "{round} to confirm that it is still leader."),
      kReadIndex},
     {ReadReason::kJoinedRound, "joined-round", kPlain, kDetail,
      {Rule::kConfirmLeadership, kWaiting},
-     _("{server} set readIndex = {index} for read {read}{asker} and queued it for the next "
+     _("{server} set readIndex = {index} for a read{asker} and queued it for the next "
        "heartbeat round, {round}."),
      kReadIndex},
     {ReadReason::kWaitsForOwnTerm, "waits-for-own-term", kNotable, kNormal,
      {Rule::kReadAfterCommit, kWaiting},
-     _("{server} deferred read {read}{asker}: until it commits an entry from its own term, its "
+     _("{server} deferred a read{asker}: until it commits an entry from its own term, its "
        "commitIndex {index} may be stale."),
      kOwnTermFirst},
     {ReadReason::kConfirmed, "confirmed", kGood, kNormal, {Rule::kConfirmLeadership, kPassed},
-     _("A majority answered {server}'s heartbeat round {round}, so read {read}{asker} can be "
+     _("A majority answered {server}'s heartbeat round {round}, so the read{asker} can be "
        "served at readIndex {index}."),
      kReadIndex},
     {ReadReason::kLeaderLeaseValid, "leader-lease-valid", kGood, kNormal,
      {Rule::kLeaseRead, kPassed},
-     _("{server} needed no heartbeats for read {read}{asker} at index {index}: its lease had "
+     _("{server} needed no heartbeats for a read{asker} at index {index}: its lease had "
        "{left} left."),
      kLease},
     {ReadReason::kNoLease, "no-lease", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
-     _("{server} had no valid lease for read {read}{asker}{since}."),
+     _("{server} had no valid lease for a read{asker}{since}."),
      kLease},
     {ReadReason::kLeaseRevoked, "lease-revoked", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
-     _("{server} had no lease for read {read}{asker}: it had given up its lease for a leadership "
+     _("{server} had no lease for a read{asker}: it had given up its lease for a leadership "
        "transfer."),
      {_("A leadership transfer lets the target be elected during the lease, and TimeoutNow can "
         "arrive late, so the leader must give up its lease."), "", "§3.10, §6.4.1"}},
     {ReadReason::kNoLeases, "no-leases", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
-     _("{server} had no lease for read {read}{asker}: leases are disabled without CheckQuorum."),
+     _("{server} had no lease for a read{asker}: leases are disabled without CheckQuorum."),
      {_("A lease relies on followers not voting for another server for an election timeout after "
         "they hear from the leader. Here they do so only with CheckQuorum."), "", "§6.4.1"}},
     {ReadReason::kFollowerLeaseValid, "follower-lease-valid", kGood, kNormal,
      {Rule::kFollowerLease, kPassed},
-     _("{server}'s lease had {left} left, so it could serve read {read} itself after applying its "
+     _("{server}'s lease had {left} left, so it could serve a read itself after applying its "
        "last entry, {index}."),
      kFollowerLease},
     {ReadReason::kForwarded, "forwarded", kPlain, kDetail, {Rule::kFollowerRead, kWaiting},
-     _("{server} asked the leader {other} for a readIndex for read {read}."),
+     _("{server} asked the leader {other} for a readIndex for a read."),
      kAskLeader},
     {ReadReason::kIndexLearned, "index-learned", kGood, kNormal, {Rule::kFollowerRead, kPassed},
-     _("{server} received readIndex {index} from {other}, and can serve read {read} once it has "
+     _("{server} received readIndex {index} from {other}, and can serve the read once it has "
        "applied that index."),
      kAskLeader},
     {ReadReason::kOwnState, "own-state", kBad, kNormal, {Rule::kSetReadIndex, kPassed},
-     _("{server} served read {read}{asker} at index {index} without confirming that it is still "
+     _("{server} served a read{asker} at index {index} without confirming that it is still "
        "leader."),
      kReadOwnStateBug},
     {ReadReason::kTooEarly, "too-early", kBad, kNormal, {Rule::kReadAfterCommit, kNoEffect},
-     _("{server} used commitIndex {index} for read {read}{asker} before committing an entry from "
+     _("{server} used commitIndex {index} for a read{asker} before committing an entry from "
        "its own term."),
      kReadBeforeCommitBug},
     {ReadReason::kNoLeader, "no-leader", kNotable, kNormal, {},
-     _("{server} could not serve read {read}: it was not the leader and did not know of one."),
+     _("{server} could not serve a read: it was not the leader and did not know of one."),
      kAskLeader},
     {ReadReason::kNotLeader, "not-leader", kNotable, kNormal, {},
-     _("{server} could not serve read {read}: it was not the leader, and named {other} instead."),
+     _("{server} could not serve a read: it was not the leader, and named {other} instead."),
      kAskLeader},
     {ReadReason::kSteppedDown, "stepped-down", kNotable, kNormal, {},
-     _("{server} abandoned read {read}: it had stepped down as leader."),
+     _("{server} abandoned a read: it had stepped down as leader."),
      {_("A leader that steps down can no longer confirm a readIndex, so its pending reads fail."),
       "§8", "§6.4"}},
     {ReadReason::kLeaderLost, "leader-lost", kNotable, kNormal, {},
-     _("{server} abandoned read {read}: it no longer followed the leader that it had asked for a "
+     _("{server} abandoned a read: it no longer followed the leader that it had asked for a "
        "readIndex."),
      kAskLeader},
 };

@@ -692,7 +692,7 @@ bool CheckNewerTerm(Analysis& why, NodeId id, NodeId leader) {
         why.options.BugsOn(id).Has(Bug::kObeyOldLeader))
         return false;
     why.AddObstacle({kNewerTerm, id, leader},
-                    _("{a} is already in term {term} and rejects {b}'s requests."),
+                    _("{a} is already in term {term}, and would reject {b}'s requests."),
                     {A(id), B(leader), {"term", term}});
     return true;
 }

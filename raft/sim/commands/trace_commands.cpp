@@ -32,7 +32,7 @@ static Arguments RecordedArguments(BeginTrace& trace) {
 
 constexpr CommandSpec kRecordedCommand{
     .keyword = "recorded",
-    .category = CommandCategory::kSetUp,
+    .category = CommandCategory::kTraces,
     .description = _("Marks this script as an imported trace of another Raft implementation."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
     .details =
@@ -172,7 +172,7 @@ static Arguments SeenArguments(Observation& observation) {
 
 constexpr CommandSpec kSeenCommand{
     .keyword = "seen",
-    .category = CommandCategory::kSetUp,
+    .category = CommandCategory::kTraces,
     .description = _("In an imported trace, records what a server reported at this time."),
     .example = "seen S1 leader term 4 \"S1 won (run.jsonl:412).\"",
     .details = _("STATE: follower, precandidate, candidate, leader, down, cut, healed. \"reaches\" "

@@ -184,7 +184,9 @@ MsgId WhyNotInteractive(const CommandSpec& spec) {
     if (spec.category == CommandCategory::kDriveQuery) {
         return _("\"{word}\" is available only in raftarium drive");
     }
-    if (spec.category != CommandCategory::kTeaching || spec.is_unrestricted) return {};
+    const bool is_for_scripts =
+        spec.category == CommandCategory::kTeaching || spec.category == CommandCategory::kTraces;
+    if (!is_for_scripts || spec.is_unrestricted) return {};
     return _("\"{word}\" is available only in scripts");
 }
 

@@ -29,6 +29,7 @@ namespace raft::sim {
 // The heading under which help lists a command.
 enum class CommandCategory : std::uint8_t {
     kSetUp,
+    kTraces,
     kTime,
     kHistory,
     kFaults,

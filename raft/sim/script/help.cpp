@@ -20,6 +20,8 @@ MsgId TitleOf(CommandCategory category) {
     switch (category) {
         case CommandCategory::kSetUp:
             return _("Setup");
+        case CommandCategory::kTraces:
+            return _("Imported traces");
         case CommandCategory::kTime:
             return _("Time");
         case CommandCategory::kHistory:

@@ -108,8 +108,8 @@ void MeasureAnnotations(const PictureView& view, Canvas& metrics, LogColumns& co
     columns.margin_right = std::max(columns.margin_right, WidthOfSideBraces(view, metrics));
 }
 
-// Returns the last committed index in the logs. Returns 0 if some log has an uncommitted entry at
-// or before that index, because one bracket below all logs would then be wrong.
+// Returns the last committed index in the logs that comes before every uncommitted entry. One
+// bracket below all logs can reach no further.
 Index CommonCommittedIndex(const PictureView& view) {
     Index committed_index = 0;
     Index first_uncommitted = std::numeric_limits<Index>::max();
@@ -120,7 +120,7 @@ Index CommonCommittedIndex(const PictureView& view) {
         committed_index = std::max(committed_index, index);
         if (index < log.last_index()) first_uncommitted = std::min(first_uncommitted, index + 1);
     }
-    return committed_index < first_uncommitted ? committed_index : 0;
+    return std::min(committed_index, first_uncommitted - 1);
 }
 
 // The steps of `LogSceneOf`.

@@ -124,7 +124,11 @@ bool TellsRole(const Fact& fact, Role from, Role to) {
                                  : fact.Is<Withdrew>() || Reports<RoleChanged>(fact);
 }
 
-bool Tells(const RecordedStep& step, const Fact& fact) {
+bool Tells(const RecordedStep& step, Fact fact) {
+    // As the main fact, an election may leave its voters to the reason.
+    if (auto* const election = fact.As<Elected>();
+        election && step.caption.event == fact.event && !fact.has_changed_rules)
+        election->voters.clear();
     const FactText text = DescribeFact(fact);
     // The explanation of a crash names the entries that it has lost.
     return HasSubstring(JoinSentences(step.caption.sentence, step.caption.details).english(),
@@ -164,7 +168,7 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
     expect(
         was.role() != is.role(), "role",
         [&](const Fact& fact) { return TellsRole(fact, was.role(), is.role()); },
-        /*is_never_omitted=*/was.role() == Role::kLeader && is.role() == Role::kFollower);
+        /*is_never_omitted=*/was.role() == Role::kLeader || is.role() != Role::kFollower);
     expect(has_new_term, "term", [&](const Fact& fact) {
         return fact.term == is.current_term() &&
                fact.Is<Campaigned, Elected, Voted, SteppedDown, TermAdopted, LeaderLearned>();

@@ -163,24 +163,25 @@ std::vector<Row> MembershipRows() {
 std::vector<Row> ReadRows() {
     return {
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kRoundBegun, 4, 6}), "read",
-         "S1 set readIndex = 4 for read 9 and started heartbeat round 6 to confirm that it is "
+         "S1 set readIndex = 4 for a read and started heartbeat round 6 to confirm that it is "
          "still leader.",
          "§8", "§6.4"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kConfirmed, 4, 6, S3}), "read",
-         "A majority answered S1's heartbeat round 6, so read 9 from S3 can be served at readIndex "
+         "A majority answered S1's heartbeat round 6, so the read from S3 can be served at "
+         "readIndex "
          "4.",
          "§8", "§6.4"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, -5'000}), "read",
-         "S1 had no valid lease for read 9: its lease had expired 5ms earlier.", "§8", "§6.4.1"},
+         "S1 had no valid lease for a read: its lease had expired 5ms earlier.", "§8", "§6.4.1"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, kDistantPast}), "read",
-         "S1 had no valid lease for read 9.", "§8", "§6.4.1"},
+         "S1 had no valid lease for a read.", "§8", "§6.4.1"},
         {MakeNodeEvent(S3, ReadJudged{9, ReadReason::kFollowerLeaseValid, 4, 0, {}, 20'000}),
          "read",
-         "S3's lease had 20ms left, so it could serve read 9 itself after applying its last entry, "
+         "S3's lease had 20ms left, so it could serve a read itself after applying its last entry, "
          "4.",
          "", ""},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kOwnState, 4}), "read",
-         "S1 served read 9 at index 4 without confirming that it is still leader.", "§8", "§6.4"},
+         "S1 served a read at index 4 without confirming that it is still leader.", "§8", "§6.4"},
         {MakeNodeEvent(S3, LeaseTaken{LeaseReason::kGranted, 100'000, 2}), "lease",
          "S3 received a lease from the leader of term 2: it can serve reads locally for 100ms.", "",
          ""},
@@ -246,10 +247,10 @@ std::vector<Row> MessageRows() {
          "Fig. 2", "§3.8"},
         {sent(TimeoutNow{}), "sent",
          "S1 sent TimeoutNow #17 (term 2) to S3: start an election now.", "", "§3.10"},
-        {sent(ReadIndex{9}), "sent",
-         "S1 sent ReadIndex #17 (term 2) to S3: requests a readIndex for read 9.", "", "§6.4"},
+        {sent(ReadIndex{9}), "sent", "S1 sent ReadIndex #17 (term 2) to S3: requests a readIndex.",
+         "", "§6.4"},
         {sent(ReadIndexReply{9, 4}), "sent",
-         "S1 sent ReadIndexReply #17 (term 2) to S3: readIndex 4 for read 9.", "", "§6.4"},
+         "S1 sent ReadIndexReply #17 (term 2) to S3: readIndex 4.", "", "§6.4"},
     };
 }
 

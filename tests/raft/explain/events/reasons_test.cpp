@@ -94,10 +94,10 @@ TEST_CASE("reasons: a failed read names the change that caused it") {
     Cluster follower = After(kLeased);
     Do(follower, {"isolate S1", "get x from S2", "run 500ms"});
     CHECK(
-        Tells(follower, "S2 abandoned read 1: it no longer followed the leader that it had asked"));
+        Tells(follower, "S2 abandoned a read: it no longer followed the leader that it had asked"));
     Cluster leader = After(kLeased);
     Do(leader, {"isolate S1", "get x from S1", "run 500ms"});
-    CHECK(Tells(leader, "S1 abandoned read 1: it had stepped down as leader."));
+    CHECK(Tells(leader, "S1 abandoned a read: it had stepped down as leader."));
 }
 
 TEST_CASE(

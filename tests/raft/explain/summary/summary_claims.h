@@ -332,6 +332,14 @@ inline constexpr Claim kElectionClaims[] = {
                                          &RoleChanged::to) > 0;
          return Wins(s) && count >= s.Number("n");
      }},
+    {"{a} no longer reached a majority",
+     [](const Scene& s) {
+         const auto is_linked = [&](NodeId id) {
+             return why_not_test::Runs(s.now(), id) && !s.now().network().IsCut(s.a(), id) &&
+                    !s.now().network().IsCut(id, s.a());
+         };
+         return s.Leads(s.a()) && !IsQuorum(s.A().configuration(), Where(s.now(), is_linked));
+     }},
     {"{a} remained the leader of term {term}, and {servers} followed it",
      [](const Scene& s) {
          return s.Leads(s.a()) && s.A().current_term() == s.Number("term") &&
@@ -599,7 +607,6 @@ inline constexpr Claim kLogClaims[] = {
          });
      }},
     {"{servers} received {entries} from {a}", Receive},
-    {"{servers} caught up by receiving {entries} from {a}", Receive},
     {"{servers} stored {entries} from {a}'s AppendEntries", Receive},
     {"{servers} received {entries}, which {a} had not committed yet",
      [](const Scene& s) {
@@ -607,13 +614,12 @@ inline constexpr Claim kLogClaims[] = {
              return HaveReceived(s, s.a(), e) && s.A().commit_index() < e.first;
          });
      }},
-    {"{servers} received {entries} as a learner, which has no vote",
+    {"{servers} received entries as a learner, which has no vote",
      [](const Scene& s) {
          const NodeId learner = s.Servers().at(0);
          const NodeId leader = s.Of(learner).leader().value_or(learner);
          return !s.Of(leader).configuration().IsVoter(learner) &&
-                s.EntriesIn(s.now(), leader,
-                            [&](const Stretch& e) { return HaveReceived(s, leader, e); });
+                s.Of(learner).log().last() != s.Old(learner).log().last();
      }},
     {"{servers} had a copy, but a learner does not count",
      [](const Scene& s) {
@@ -794,8 +800,6 @@ inline constexpr Claim kClientClaims[] = {
                            read.read_index == s.A().commit_index();
                 });
      }},
-    {"The read itself is not written to the log",
-     AnswersRead<ReadMode::kReadIndex, ReadMode::kLocal>},
     {"{a} answered from its own state, without asking another server",
      AnswersRead<ReadMode::kValidated, ReadMode::kLocal>},
     {"{a} relied on its lease, and asked no other server",
@@ -945,7 +949,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"Replication", "received|stored"},
     {"{a} commits", "{a} committed|{a} marked"},
     {"{a} applies", "{a} applied"},
-    {"{a} cannot commit", "{a} could not commit"},
+    {"{a} cannot commit", "{a} could not commit|{a} no longer reached"},
     {"Stored, not committed", "did not commit"},
     {"{a} overwrites {entry}", "{a} overwrote {entry}"},
     {"{a} repairs {servers}", "on {servers}|conflicting entries of {servers}"},
@@ -961,7 +965,8 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{a} checks that it leads", "{a} noted its commitIndex"},
     {"{client} reads {key}={value}", "{client} read the value {value}"},
     {"{a} to {client}: {key}={value}",
-     "{client} read the value {value} from {a}|{client} got a stale read from {a}: the value "
+     "{client} read the value {value} for {key} from {a}|{client} got a stale read from {a}: the "
+     "value "
      "{value}"},
     {"{client} finds no {key}", "had no value"},
     {"{a} to {client}: {key} not found", "{a} that {key} had no value|{a}: no value"},

@@ -352,6 +352,36 @@ TEST_CASE("summary: a fault that has delayed nothing is not called a cause") {
         "could not commit"));
 }
 
+TEST_CASE("summary: it neither hides a lost majority, nor blames a timeout for a cut") {
+    CHECK(TextOf(kWritten + "crash S3; crash S4; crash S5; run 500ms", "cluster 5; " + kStaging)
+              .ends_with("S1 no longer reached a majority.\n"));
+    CHECK_FALSE(HasSubstring(TextOf(kWritten + "isolate S1; timeout S3; run 100ms"), "forced"));
+}
+
+TEST_CASE("summary: only the leader's own entry is counted, after the overwrite that it needs") {
+    const Summary summary = SummaryOf(
+        "set noop on; latency S1 S3 30ms; given S1 term 3 log [1 3]; given S2 term 3 log [1 2]; "
+        "given S3 term 3 log [1 2]; timeout S1; run 250ms");
+    const std::string text = TranscriptOf(summary, Language{});
+    INFO(text);
+    CHECK(text.find("overwrote entry 2 on S2") < text.find("S1 committed"));
+    const auto commit = std::ranges::find_if(summary.steps, [](const SummaryStep& step) {
+        return HasSubstring(step.text.english(), "S1 committed");
+    });
+    REQUIRE(commit != summary.steps.end());
+    for (const auto& entry : commit->mark.value().targets.entries) CHECK(entry.index == 3);
+}
+
+TEST_CASE("summary: a violation is not told without its cause") {
+    CHECK(HasSubstring(
+        TextOf("break keep-after-conflict; given S1 term 2; given S4 term 2; given S5 term 2; "
+               "given S3 term 2 log [1 1]; given S2 term 2 log [2]; timeout S1; run 25ms; "
+               "partition {S1 S3 S4} {S2 S5}; put k 8; run 60ms; partition {S1 S4} {S2 S3 S5}; "
+               "timeout S2; run 40ms",
+               "cluster 5; " + kStaging),
+        "S3 voted for S2, whose log lacked k=8"));
+}
+
 TEST_CASE("summary: a livelock is told by one cycle, and ends at the stall") {
     for (const std::string rest : {"run 3s", "run 60s"}) {
         const Summary summary = SummaryOf(
@@ -378,8 +408,8 @@ TEST_CASE("summary: a copy that a commit has needed is not told after it") {
     const std::string text =
         TextOf("set noop on; given S1 term 1 log [1:u=3]; latency S1 S3 80ms; timeout S1; run 1s");
     INFO(text);
-    CHECK_FALSE(HasSubstring(text, "S2 and S3 caught up"));
-    CHECK(HasSubstring(text, "S3 caught up"));
+    CHECK_FALSE(HasSubstring(text, "S2 and S3 received"));
+    CHECK(HasSubstring(text, "S3 received missing"));
 }
 
 TEST_CASE("summary: a commit is marked on the majority that decided it") {

@@ -195,8 +195,9 @@ class Auditor {
 
     // Whether the text names the boxed entries, unless its last sentence is about unnamed ones.
     [[nodiscard]] bool IsNamed(const Annotation& box, const std::vector<Stretch>& named) const {
-        for (const char* const words : {"missing entries", "conflicting entries", "InstallSnapshot",
-                                        "'s snapshot", "'s write", "configuration that"}) {
+        for (const char* const words :
+             {"missing entries", "entries as a learner", "conflicting entries", "InstallSnapshot",
+              "'s snapshot", "'s write", "configuration that"}) {
             if (HasSubstring(step_->text.english(), words)) return true;
         }
         return std::ranges::all_of(box.targets.entries, [&](const auto& target) {
@@ -352,6 +353,7 @@ void MakeOrdinaryRun(Run& run, Rng& random) {
 
 // What generated runs rarely have. By default, there are three servers whose timers do not expire.
 constexpr const char* kRareRuns[] = {
+    "cluster 5; timeout S1; run 50ms; put x 1; run 100ms; crash S3; crash S4; crash S5; run 100ms",
     "timeout S1; timeout S2; timeout S3; run 50ms; timeout S1; timeout S2; timeout S3; run 50ms; "
     "timeout S1; run 50ms",
     "break count-old-terms; timeout S1; run 100ms; put x 1; run 25ms; crash S1; timeout S2; run "

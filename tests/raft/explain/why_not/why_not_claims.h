@@ -627,7 +627,7 @@ inline constexpr ClaimKind kElectionClaims[] = {
                 (std::ranges::count(c.run.past.wins, term, &std::pair<Term, NodeId>::first) > 0 ||
                  std::ranges::any_of(c.everyone(), leads_term));
      }},
-    {"{a} is already in term {term} and rejects {b}'s requests.",
+    {"{a} is already in term {term}, and would reject {b}'s requests.",
      [](const Claim& c) {
          Bench bench(c.cluster());
          bench[c.a()].Step({c.b(), c.a(), c.B().current_term(), AppendEntries{}});
