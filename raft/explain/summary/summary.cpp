@@ -489,9 +489,9 @@ Summary SummaryOfOutline(const FactsOfRange& range, EventId after_event, StateFi
     const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
     std::vector<SummaryStep> steps =
         OutlineOf(range.log, {.after_event = after_event, .end_of_input = end_of_input});
-    // The log may go on beyond the first violation.
+    // A summary ends at the first violation, but a counterexample is told to its end.
     std::erase_if(steps, [&](const SummaryStep& step) {
-        return step.last_event > end_of_input(range.last_event);
+        return !range.log.is_hand_delivered() && step.last_event > end_of_input(range.last_event);
     });
     return {.steps = std::move(steps), .shows_logs = shows_logs, .shows_commit_indexes = true};
 }

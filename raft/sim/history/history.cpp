@@ -93,7 +93,7 @@ bool MayCount(const EventIndex::Block& block, StepUnit unit) {
 bool SetsUp(const Command& command) {
     if (EffectOf(command) == CommandEffect::kFigureStyle) return true;
     if (IsPreparation(command, 0) || command.Is<SetBug>()) return true;
-    return CommandSpecOf(command).category == CommandCategory::kSetUp && !command.Is<Observation>();
+    return CommandSpecOf(command).category == CommandCategory::kSetUp || command.Is<BeginTrace>();
 }
 
 // Greater than every event id.

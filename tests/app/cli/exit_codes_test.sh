@@ -66,7 +66,7 @@ expect 2 render first-election -o "$folder/x.bmp"
 expect 2 render first-election -o "$folder/no/such/folder/x.png"
 expect 2 render first-election -o "$folder/x.png" --select S9
 expect 2 render lesson-01-leader-election -o "$folder/x.png" --page 999
-grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
+grep -q 'the last page of .* is [0-9]' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
 expect 2 render first-election -o "$folder/x.png" --page 0
 
 # An output file replaces only a file of the same kind.

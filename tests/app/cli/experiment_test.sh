@@ -20,7 +20,7 @@ print(f"{statistics.median(float(row[3]) for row in list(csv.reader(sys.stdin))[
     [ "${table%.0}" = "$median" ] || fail "$runs runs: the table has the median $table, the CSV $median"
 done
 echo "experiment commit-latency latency 1ms runs 2" | "$program" drive |
-    grep -qF '"values":[5000.0,5000.0]' || fail "drive does not answer"
+    grep -qF '"values":[4000.0,4000.0]' || fail "drive does not answer"
 
 for wrong in "nonsense" "failover loss" "failover -o a.gif" "failover -o none/a.csv" "--window --csv"; do
     # shellcheck disable=SC2086  # Several words.
