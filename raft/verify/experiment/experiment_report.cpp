@@ -192,7 +192,7 @@ std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner) {
     if (metric == Metric::kCommitLatency || metric == Metric::kReadLatency)
         caveats.emplace_back(
             _("This includes the client's round trip, with the same latency as between servers."));
-    const auto reads_by_lease = [](const Series& series) { return ReadsByLease(series.setup); };
+    const auto reads_by_lease = [](const Series& series) { return NeedsLease(series.setup); };
     if (metric == Metric::kReadLatency && std::ranges::any_of(runner.series(), reads_by_lease))
         caveats.emplace_back(
             _("Reads by lease turn on check-quorum. Unless lease is set, a follower's lease lasts "

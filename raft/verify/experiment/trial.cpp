@@ -87,7 +87,7 @@ class MeasuredRun {
     // ---- Setup ----
 
     void AllowLeases() {
-        if (!ReadsByLease(setup_)) return;
+        if (!NeedsLease(setup_)) return;
         Do(sim::SetOption{.name = sim::OptionName::kCheckQuorum, .is_on = true});
         if (setup_.read_mode == ReadMode::kLease || node_options_.follower_lease_duration > 0)
             return;

@@ -53,7 +53,7 @@ struct TrialSetup {
     return setup.clock_drift > 0 && node.election_timeout_min == node.election_timeout_max;
 }
 // Returns whether reads need a lease, for which the trial changes options.
-[[nodiscard]] inline bool ReadsByLease(const TrialSetup& setup) {
+[[nodiscard]] inline bool NeedsLease(const TrialSetup& setup) {
     return setup.read_mode == ReadMode::kLease || setup.read_mode == ReadMode::kFollowerLease;
 }
 // Returns how many election timeouts a trial waits before it gives up (a count, not a duration).
