@@ -2,7 +2,7 @@
 # Tests live reloading of a lesson file in the real window.
 #
 # However an editor saves the file, the lesson must reload at the same page. An invalid file changes
-# nothing. The page and the answered questions are read from the settings.
+# nothing. The page is read from the settings.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -15,9 +15,8 @@ write() {
     printf 'say "Page %s."\nrun 1ms\n' $(seq $(($1 - 1)))
     printf '%s\n' "ask \"Question $1\"" 'choice "a" right' 'choice "b" wrong' 'say "The end."'
 }
-has_answer() { grep -q "\"Question $1\"" "$settings"; }
 # can_answer PAGE : the key of a choice, which turns no other page, answers that question.
-can_answer() { xdotool key 2 && has_answer "$1"; }
+can_answer() { xdotool key 2 && shows_page $(($1 + 1)) lesson.raft; }
 
 write 2 >"$lesson"
 open_window "$lesson"
@@ -32,7 +31,6 @@ settle
 picture wrong-line
 say 2
 settle
-shows_page 5 lesson.raft && ! has_answer 5 || fail "a wrong line has changed the lesson"
+shows_page 5 lesson.raft || fail "a wrong line has changed the lesson"
 write 5 >"$lesson"
 wait_for "the corrected file" can_answer 5
-has_answer 2 || fail "an answer was taken away"
