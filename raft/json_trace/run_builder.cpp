@@ -281,6 +281,9 @@ void RunBuilder::AddState(const TraceLine& line, TraceEvent location, bool resta
     if (state_changed && (role != kWins || (old_role == kWins && line.log)))
         Emit(location, role == kWins ? kCampaigns : role);
     if (line.log || line.snapshot_index) AddLog(line, location);
+    const Index snapshot = line.snapshot_index.value_or(server.reported_snapshot_index);
+    if (std::exchange(server.reported_snapshot_index, snapshot) != snapshot)
+        Emit(location, kSnapshots).trace_event.index = snapshot;
     if (state_changed && role == kWins) Emit(location, role);
     if (term_changed) server.voted_for = kNobody;
     if (is_first_state) server.commit_index = server.reported_commit_index = 0;
@@ -392,7 +395,7 @@ void RunBuilder::AddSend(const TraceSend& send, const TraceEvent& location) {
         server.inferred_candidacy_term = term;
         server.role = kCampaigns;
     } else if (!server.reports_candidacy && server.role == kCampaigns && term == server.term &&
-               type == MessageType::kAppendEntriesReply && send.message.success) {
+               type == MessageType::kAppendEntriesReply && send.message.success != false) {
         server.role = kFollows;
         Emit(location, kFollows);
     }
@@ -464,7 +467,7 @@ void RunBuilder::ResolveVotesForZero() {
                   [](const Event& event) { return event.trace_event.Is(TraceEventKind::kNone); });
 }
 
-// Rewrites each change of a log as a change of the whole log, since a replay has no snapshots.
+// Rewrites each change of a log as a change of the whole log, on which safety is checked.
 void RunBuilder::ResolveSnapshots() {
     using enum TraceEventKind;
     std::vector<WholeLog> logs(servers_.size() + 1);
@@ -541,6 +544,7 @@ void RunBuilder::ResolveTopologies() {
             has_members = true;
             joined.clear();
             for (const NodeId id : members[0]) joined.insert(final_ids_[Number(id)]);
+            run_.memberships.push_back({trace_event, joined});
             continue;
         }
         absent.erase(trace_event.server);

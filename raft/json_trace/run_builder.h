@@ -33,8 +33,9 @@ class RunBuilder {
         bool crashed = false;                         // Its lines are ignored until it restarts.
         NodeId voted_for{};
         Index snapshot_index = 0;
-        std::vector<Entry> log{};  // The entries after `snapshot_index`.
-        Index commit_index = 0;    // As far as `log` has reached.
+        std::vector<Entry> log{};           // The entries after `snapshot_index`.
+        Index reported_snapshot_index = 0;  // Higher, if the log keeps entries that it covers.
+        Index commit_index = 0;             // As far as `log` has reached.
         Index reported_commit_index = 0;
         bool awaits_term = false;  // No line has given its term since its restart.
         bool awaits_vote = false;

@@ -33,6 +33,7 @@ sim::Observation ObservationOf(const TraceRun& run, const TraceEvent& event) {
     if (event.Is(kStops)) observation.state = State::kDown;
     if (observation.state) observation.term = event.term;
     if (event.Is(kVotes)) observation.vote = event.peer;
+    if (event.Is(kSnapshots)) observation.snapshot_index = event.index;
     if (event.Is(kApplies, kRestores)) observation.last_applied = event.index;
     if (event.Is(kCommits) || (event.Is(kApplies) && !run.has_commits))
         observation.commit_index = event.index;
@@ -75,15 +76,27 @@ Message MessageOf(const TraceMessage& recorded) {
     Message message{recorded.send_event.server, recorded.send_event.peer, recorded.send_event.term,
                     EmptyBody(recorded.type)};
     MessageBody& body = message.body;
+    const bool success = recorded.success.value_or(true);
     if (auto* append = std::get_if<AppendEntries>(&body))
         append->entries = recorded.send_event.entries;
-    if (auto* vote_reply = std::get_if<RequestVoteReply>(&body))
-        vote_reply->vote_granted = recorded.success;
+    if (auto* vote_reply = std::get_if<RequestVoteReply>(&body)) vote_reply->vote_granted = success;
     if (auto* append_reply = std::get_if<AppendEntriesReply>(&body))
-        append_reply->success = recorded.success;
+        append_reply->success = success;
     if (auto* install_reply = std::get_if<InstallSnapshotReply>(&body))
-        install_reply->success = recorded.success;
+        install_reply->success = success;
     return message;
+}
+
+// Returns the fields that the trace gives for `message`, such as "term=2 success=false".
+std::string FieldsOf(const TraceMessage& message) {
+    const TraceEvent& sent = message.send_event;
+    std::string text =
+        message.fields_text.empty() ? "term=" + std::to_string(sent.term) : message.fields_text;
+    if (!sent.entries.empty()) text += " entries=" + std::to_string(sent.entries.size());
+    if (!message.success || !IsReply(message.type)) return text;
+    const bool is_vote = message.type == MessageType::kRequestVoteReply ||
+                         message.type == MessageType::kPreVoteReply;
+    return text + (is_vote ? " voteGranted=" : " success=") + (*message.success ? "true" : "false");
 }
 
 MsgId WordingOf(const TraceEvent& event) {
@@ -109,6 +122,9 @@ MsgId WordingOf(const TraceEvent& event) {
             return _("{server} voted for {peer} in term {term}");
         case TraceEventKind::kChangesLog:
             return _("{server} changed its log from index {index} on");
+        case TraceEventKind::kSnapshots:
+            if (event.index == 0) return _("{server} no longer had a snapshot");
+            return _("{server} now had a snapshot up to index {index}");
         case TraceEventKind::kCommits:
             return _("{server} set its commitIndex to {index}");
         case TraceEventKind::kApplies:
@@ -156,8 +172,8 @@ class ReplayBuilder {
     };
     struct Step {
         const TraceEvent* line = nullptr;
-        std::variant<const Topology*, const TraceEvent*, const TraceMessage*, const TraceNote*,
-                     const TraceFailure*>
+        std::variant<const Membership*, const Topology*, const TraceEvent*, const TraceMessage*,
+                     const TraceNote*, const TraceFailure*>
             source{};
     };
 
@@ -165,6 +181,7 @@ class ReplayBuilder {
         // A trace that omits most arrivals would otherwise fill the network.
         std::size_t unresolved_messages_left = 200;
         std::vector<Step> steps;
+        for (const Membership& item : run_.memberships) steps.push_back({&item.trace_event, &item});
         for (const Topology& item : run_.topologies) steps.push_back({&item.trace_event, &item});
         for (const TraceEvent& item : run_.events) steps.push_back({&item, &item});
         for (auto item = run_.messages.rbegin(); item != run_.messages.rend(); ++item) {
@@ -281,12 +298,30 @@ class ReplayBuilder {
 
     void Record(const TraceMessage& message) {
         const TraceEvent& sent = message.send_event;
-        const std::string fields_text =
-            message.fields_text.empty() ? "term " + std::to_string(sent.term) : message.fields_text;
         RecordObservation({.server = sent.server,
-                           .sent_message = sim::Observation::Sent{sim::Inject{MessageOf(message)},
-                                                                  FlightTimeOf(message),
-                                                                  message.lost, fields_text}});
+                           .sent_message = sim::Observation::Sent{
+                               sim::Inject{MessageOf(message)}, FlightTimeOf(message), message.lost,
+                               FieldsOf(message)}});
+    }
+
+    // The first statement of the members is no change, so it has no event.
+    void Record(const Membership& membership) {
+        const bool is_first = &membership == run_.memberships.data();
+        for (std::uint32_t number = 1; number <= replay_.server_count; ++number) {
+            const NodeId id{number};
+            const bool is_member = membership.voters.contains(id);
+            const bool has_changed =
+                is_member ? non_members_.erase(id) > 0 : non_members_.insert(id).second;
+            if (!has_changed) continue;
+            const LocalizedText clause = FormatText(
+                is_member ? _("{server} became a member") : _("{server} was no longer a member"),
+                {{"server", ServerName(id)}});
+            RecordObservation(
+                {.server = id,
+                 .state = is_member ? sim::ObservedServerState::kAdded
+                                    : sim::ObservedServerState::kRemoved,
+                 .text = is_first ? LocalizedText() : run_.Cite(clause, membership.trace_event)});
+        }
     }
 
     // Records a step for each server that is or was in a minority. All changed links touch one.
@@ -345,9 +380,8 @@ class ReplayBuilder {
     // What a server does is attributed to a message that it receives at the same instant. What it
     // sends otherwise is attributed to a change of its role at that instant.
     StepNumber RecordObservation(sim::Observation observation, StepNumber cause = 0) {
-        const bool is_external = observation.reachable_servers ||
-                                 observation.state == sim::ObservedServerState::kDown ||
-                                 observation.is_test_failure;
+        const bool is_external =
+            observation.state >= sim::ObservedServerState::kDown || observation.is_test_failure;
         observation.caused_by_delivery =
             !is_external && deliveries_.contains({observation.server, now_});
         RoleChange& role_change = role_changes_[observation.server];
@@ -372,6 +406,7 @@ class ReplayBuilder {
     // The replay so far, and what it has shown.
     RecordedTrace replay_{};
     Topology topology_;
+    std::set<NodeId> non_members_{};
     NodeId last_server_{1};
     std::map<NodeId, StepNumber> campaign_steps_{};  // The latest of each server.
     std::map<NodeId, RoleChange> role_changes_{};    // The latest of each server.

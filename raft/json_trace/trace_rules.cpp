@@ -175,7 +175,7 @@ class RuleChecker {
             return;
         server.sent_term = std::max(server.sent_term, sent.term);
         if (message.type == MessageType::kRequestVote) AddRequest(sent.server, sent.term);
-        if (message.type != MessageType::kRequestVoteReply || !message.success) return;
+        if (message.type != MessageType::kRequestVoteReply || message.success == false) return;
         // A default term may be outdated, so such a reply only confirms a vote that is known.
         if (message.has_term) CheckVote(sent, true);
         const auto vote = server.votes.find(sent.term);

@@ -33,6 +33,7 @@ enum class TraceEventKind : std::uint8_t {
     kWins,
     kVotes,       // For `peer`, which is `kNobody` if it forgets its vote.
     kChangesLog,  // `entries` replaces its log from `index` on.
+    kSnapshots,   // Its snapshot now ends at `index`.
     kCommits,     // Its commitIndex becomes `index`.
     kApplies,     // The entry at `index`; `entries` holds its command, if known.
     kRestores,    // It applies a snapshot up to `index`.
@@ -73,7 +74,7 @@ struct TraceMessage {
     // `server` is the sender and `peer` the receiver; also has term and entries.
     TraceEvent send_event{};
     MessageType type = MessageType::kRequestVote;
-    bool success = true;  // For a reply: success or voteGranted.
+    std::optional<bool> success{};  // For a reply: success or voteGranted, if the trace says.
     bool lost = false;
     bool has_unknown_type = false;  // Such a message is left out of a finished run.
     bool has_term = false;  // Otherwise the term is the last one that its sender has reported.
@@ -94,6 +95,12 @@ struct Topology {
     [[nodiscard]] std::vector<NodeId> PeersOf(NodeId server) const;
     // Returns whether `server` is on a side with at most half of the servers that have joined.
     [[nodiscard]] bool IsInMinority(NodeId server) const;
+};
+
+// The voters from `trace_event` on.
+struct Membership {
+    TraceEvent trace_event{};
+    std::set<NodeId> voters{};
 };
 
 // Free text. `trace_event.server` is `kNobody` if it is about the whole run.
@@ -130,7 +137,8 @@ struct TraceRun {
     std::vector<TraceMessage> messages{};
     // Messages up to this time were dropped to save memory.
     Micros messages_dropped_until = kDistantPast;
-    std::vector<Topology> topologies{};  // Before the first, all servers are connected.
+    std::vector<Topology> topologies{};     // Before the first, all servers are connected.
+    std::vector<Membership> memberships{};  // Before the first, all servers are voters.
     std::vector<TraceNote> notes{};
     std::vector<TraceFailure> failures{};
     std::vector<LocalizedText> caveats{};

@@ -134,7 +134,7 @@ void FactLog::Add(const Event& event) {
     } else if (const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body)) {
         AddLifecycle(event, *lifecycle);
     } else if (const auto* const observed = std::get_if<ObservedEvent>(&event.body)) {
-        if (observed->state || observed->has_commit) report();
+        if (observed->state || observed->has_commit || observed->has_snapshot) report();
     } else if (const auto* const disk = std::get_if<DiskEvent>(&event.body)) {
         // A full disk fails every write.
         if (disk->reason != DiskReason::kNoSpace) report();

@@ -50,6 +50,7 @@ MsgId TitleOfEvent(const Fact& fact) {
         if (observed->state == ObservedServerState::kDown) return _("{server} stops");
         if (observed->state == ObservedServerState::kCut) return _("{server} is cut off");
         if (observed->state == ObservedServerState::kHealed) return _("{server} reconnects");
+        if (observed->state >= ObservedServerState::kAdded) return _("A membership change");
         return observed->was_down ? _("{server} restarts") : _("{server} commits");
     }
     if (ReportedNodeEvent<SnapshotTaken>(fact) != nullptr)

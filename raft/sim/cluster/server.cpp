@@ -400,4 +400,10 @@ void Server::SetObservedState(std::optional<ObservedServerState> observed_state,
     node_.DiscardReady();
 }
 
+void Server::SetObservedMembers(std::shared_ptr<const Configuration> members) {
+    const GivenState state{disk_.durable(), node_.commit_index(), node_.role()};
+    node_ = Node(id(), std::move(members), node_.options(), /*seed=*/0);
+    SetObservedState(std::nullopt, state);
+}
+
 }  // namespace raft::sim

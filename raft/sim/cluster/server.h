@@ -391,6 +391,8 @@ class Server {
     // Sets the state according to an imported trace, without running the protocol.
     void SetObservedState(std::optional<ObservedServerState> observed_state,
                           const GivenState& state);
+    // Sets the configuration according to an imported trace, whose logs contain none.
+    void SetObservedMembers(std::shared_ptr<const Configuration> members);
 
     // Makes the server crash when it next reaches `stage`. REQUIRES: `tears` only for `kPersist`.
     void ArmCrash(Stage stage, bool tears = false) {

@@ -281,7 +281,9 @@ const std::vector<std::string>* TraceInfo::ShortNames() const {
 void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, EventId id) {
     if (is_draw_only) return;
     std::array<const Node*, kServersMax> nodes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-    for (std::size_t i = 0; i < servers.size(); ++i) nodes[i] = &servers.all()[i].node();
+    for (std::size_t i = 0; i < servers.size(); ++i)
+        nodes[i] =
+            imported_trace ? &imported_trace->uncompacted_nodes[i] : &servers.all()[i].node();
     const std::size_t old_violation_count = safety_monitor.violations().size();
     safety_monitor.Check(server.id(), event, id, {nodes.data(), servers.size()});
     const auto* const change = std::get_if<LogChanged>(&event);

@@ -64,8 +64,12 @@ struct TraceInfo {
     struct ServerInfo {
         std::optional<Index> last_applied{};  // lastApplied, if known.
         EventId last_delivery_event = 0;
+        Index snapshot_index = 0;
     };
     std::vector<ServerInfo> servers{};  // S1 first.
+    // The servers with the entries that their snapshots cover, S1 first. Safety is checked on
+    // these, so that a snapshot hides no violation.
+    std::vector<Node> uncompacted_nodes{};
     // The fields of the messages in flight, as the trace prints them.
     std::map<MessageId, std::shared_ptr<const std::string>> raw_fields{};
 

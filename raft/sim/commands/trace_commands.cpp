@@ -57,7 +57,10 @@ Status BeginTrace::Do(Simulation& sim) const {
     sim.imported_trace->server_names.resize(sim.servers.size());
     sim.options.clock_mode = DriveMode::kManual;
     sim.servers.OnDriveModeChanged(sim, OptionName::kClock);
-    for (const Server& server : sim.servers) sim.servers[server.id()].ForgetState();
+    for (const Server& server : sim.servers) {
+        sim.servers[server.id()].ForgetState();
+        sim.imported_trace->uncompacted_nodes.push_back(server.node());
+    }
     return Status::Ok();
 }
 
@@ -160,6 +163,7 @@ static Arguments SeenArguments(Observation& observation) {
             Optional("term", observation.term, kTermArg),
             Optional("vote", observation.vote, kSeenVoteArg),
             Optional("log", observation, kSeenLogArg),
+            Optional("snapshot", observation.snapshot_index, kIndexArg),
             Optional("commit", observation.commit_index, kIndexArg),
             Optional("applied", observation.last_applied, kIndexArg),
             Optional("reaches", observation.reachable_servers, kReachedArg),
@@ -175,11 +179,11 @@ constexpr CommandSpec kSeenCommand{
     .category = CommandCategory::kTraces,
     .description = _("In an imported trace, records what a server reported at this time."),
     .example = "seen S1 leader term 4 \"S1 won (run.jsonl:412).\"",
-    .details = _("STATE: follower, precandidate, candidate, leader, down, cut, healed. \"reaches\" "
-                 "sets the server's\nlinks. \"sends\" records a message with the latency TIME. Its "
-                 "fields may follow, as in inject:\n{term=2 granted=true}, and then \"lost\" and "
-                 "as \"RAW FIELDS\". \"because N\" names a cause N such lines\nearlier. Without a "
-                 "text, the line is not shown as an event."),
+    .details = _("STATE: follower, precandidate, candidate, leader, down, cut, healed, added, "
+                 "removed. \"reaches\"\nsets the server's links. \"sends\" records a message with "
+                 "the latency TIME. Its fields may follow,\nas in inject: {term=2 granted=true}, "
+                 "and then \"lost\" and as \"RAW FIELDS\". \"because N\" names a\ncause N such "
+                 "lines earlier. Without a text, the line is not shown as an event."),
     .forms = {Form<SeenArguments>()},
 };
 
@@ -242,6 +246,15 @@ static void SetLinks(Simulation& sim, NodeId server, const std::vector<NodeId>& 
     }
 }
 
+// Adds `server` to the voters of every server's configuration, or removes it.
+static void SetMembership(Simulation& sim, NodeId server, bool is_member) {
+    auto members = std::make_shared<Configuration>(sim.servers[server].node().configuration());
+    std::erase(members->voters, server);
+    if (is_member) members->voters.push_back(server);
+    std::ranges::sort(members->voters);
+    for (const Server& other : sim.servers) sim.servers[other.id()].SetObservedMembers(members);
+}
+
 static void SendRecorded(Simulation& sim, const Observation::Sent& sent, EventId cause) {
     const Network::Slot slot = sim.network.Send(Message(sent.fields.message), sim.now, {});
     InFlightMessage& in_flight = sim.network.at(slot);
@@ -259,21 +272,26 @@ static void SendRecorded(Simulation& sim, const Observation::Sent& sent, EventId
 // Sets the server's state and checks safety. Returns the event of the observation, or else `cause`.
 static EventId ShowOnServer(Simulation& sim, const Observation& observation, EventId cause) {
     Server& target = sim.servers[observation.server];
+    TraceInfo::ServerInfo& info = sim.imported_trace->servers[Number(observation.server) - 1];
+    Node& uncompacted = sim.imported_trace->uncompacted_nodes[Number(observation.server) - 1];
     const auto state = observation.state;
-    const GivenState new_state = StateAfter(observation, target.node());
+    GivenState new_state = StateAfter(observation, uncompacted);
     const std::vector<raft::NodeEvent> node_events =
-        StepsBetween(observation, target.node(), new_state);
+        StepsBetween(observation, uncompacted, new_state);
     const ObservedEvent event{observation.text,
                               state,
                               new_state.disk.hard_state.term,
                               observation.vote.has_value(),
                               observation.commit_index || observation.last_applied,
+                              observation.snapshot_index.has_value(),
                               !target.up()};
+    uncompacted.ForceState(new_state);
+    uncompacted.DiscardReady();
+    info.snapshot_index = observation.snapshot_index.value_or(info.snapshot_index);
+    new_state.disk.log.CompactTo(std::min(info.snapshot_index, new_state.disk.log.last_index()));
     target.SetObservedState(state, new_state);
-    std::optional<Index>& last_applied =
-        sim.imported_trace->servers[Number(observation.server) - 1].last_applied;
     if (observation.last_applied || state == ObservedServerState::kDown)
-        last_applied = observation.last_applied;
+        info.last_applied = observation.last_applied;
     const bool emits_event =
         !observation.text.empty() && !observation.violated_property && !observation.is_test_failure;
     const EventId id = emits_event ? sim.Emit(observation.server, cause, event) : cause;
@@ -303,6 +321,8 @@ Status Observation::Do(Simulation& sim) const {
                               : 0;
     if (recent_events.size() == kCauseDistanceMax) recent_events.erase(recent_events.begin());
     recent_events.push_back(ShowOnServer(sim, *this, cause));
+    if (state >= ObservedServerState::kAdded)
+        SetMembership(sim, server, state == ObservedServerState::kAdded);
     if (reachable_servers) SetLinks(sim, server, *reachable_servers);
     if (sent_message) SendRecorded(sim, *sent_message, recent_events.back());
     if (is_test_failure) sim.imported_trace->test_failure = text;

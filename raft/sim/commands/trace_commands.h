@@ -53,6 +53,7 @@ struct Observation {
     std::optional<NodeId> vote{};  // `NodeId{}` for none.
     Index first_index = 0;         // Index of the first of `entries`; 0 leaves the log unchanged.
     std::vector<Entry> entries{};  // Replaces the log from `first_index` on.
+    std::optional<Index> snapshot_index{};  // The log is shown as compacted up to here.
     std::optional<Index> commit_index{};
     std::optional<Index> last_applied{};
     // Sets the server's links in both directions: it is connected to exactly these servers.

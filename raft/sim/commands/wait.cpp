@@ -11,8 +11,7 @@ namespace raft::sim {
 static bool IsStep(const ObservedEvent& event, StepUnit unit) {
     using enum ObservedServerState;
     if (!event.state) return event.has_commit && unit == StepUnit::kCommit;
-    if (event.was_down || event.state == kDown || event.state == kCut || event.state == kHealed)
-        return false;
+    if (event.was_down || event.state > kLeader) return false;
     return unit == StepUnit::kRole || (unit == StepUnit::kTerm && event.state == kLeader);
 }
 

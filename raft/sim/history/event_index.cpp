@@ -68,6 +68,9 @@ DigestKind DigestKindOf(const ObservedEvent& event) {
             return DigestKind::kCut;
         case ObservedServerState::kHealed:
             return DigestKind::kHeal;
+        case ObservedServerState::kAdded:
+        case ObservedServerState::kRemoved:
+            return DigestKind::kOther;
     }
     RAFT_CHECK(false);
 }

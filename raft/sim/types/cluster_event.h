@@ -352,7 +352,9 @@ enum class ObservedServerState : std::uint8_t {
     kLeader,
     kDown,
     kCut,
-    kHealed
+    kHealed,
+    kAdded,  // To the members.
+    kRemoved
 };
 
 // An event of an imported trace: what a server has reported.
@@ -362,6 +364,7 @@ struct ObservedEvent {
     Term term = 0;  // The server's term afterwards; 0 if unknown.
     bool has_vote = false;
     bool has_commit = false;
+    bool has_snapshot = false;
     bool was_down = false;
 };
 

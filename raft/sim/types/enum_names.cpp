@@ -36,6 +36,8 @@ constexpr EnumName<ObservedServerState> kObservedServerStateNames[] = {
     {ObservedServerState::kDown, "down"},
     {ObservedServerState::kCut, "cut"},
     {ObservedServerState::kHealed, "healed"},
+    {ObservedServerState::kAdded, "added"},
+    {ObservedServerState::kRemoved, "removed"},
 };
 
 constexpr EnumName<Stage> kStageNames[] = {

@@ -159,8 +159,7 @@ static MsgId TitleOf(DisplayRole role) {
 bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server) {
     const DisplayRole role = RoleOf(server);
     if (role != DisplayRole::kFollower) return role == DisplayRole::kLearner;
-    return cluster.Knows(Knowledge::kInternals) &&
-           !server.node().configuration().IsVoter(server.id()) &&
+    return !server.node().configuration().IsVoter(server.id()) &&
            !raft::sim::CommittedMembers(cluster).IsVoter(server.id());
 }
 
@@ -519,7 +518,7 @@ StatusLook LookOf(const Theme& theme, Tone tone) {
 
 std::vector<Slot> OutsidersOf(const PictureView& view) {
     // After a violation, two sides may each have committed a different configuration.
-    if (!view.cluster.Knows(Knowledge::kInternals) || !view.cluster.violations().empty()) return {};
+    if (!view.cluster.violations().empty()) return {};
     const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
     const auto leader = view.cluster.leader();
     std::vector<Slot> outsiders;

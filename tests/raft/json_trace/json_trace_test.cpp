@@ -212,7 +212,15 @@ TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {
     CHECK(cluster.violations().empty());
     CHECK(cluster.server(NodeId{3}).node().log().last_index() == 4);
     CHECK(cluster.server(NodeId{1}).node().log().last_index() == 3);
-    CHECK(cluster.server(NodeId{1}).node().log().At(2).label()->text == "8");
+    CHECK(cluster.server(NodeId{1}).node().log().base() == EntryId{1, 2});
+    CHECK(cluster.imported_trace()->uncompacted_nodes[0].log().At(2).label()->text == "8");
+    CheckHas(StoryOf(cluster), "320 S1 now had a snapshot up to index 2.");
+    // A server may restart from an older snapshot, and a snapshot hides no violation.
+    const sim::Cluster older =
+        Played(Healthy() + leader + Of(0, 400, "'fault':'restart','snapshot':1,'log':[[1,8]]"));
+    CHECK(older.server(NodeId{3}).node().log().first_index() == 2);
+    CHECK(Played(Healthy() + leader + Of(2, 400, "'from':2,'log':[[1,5]]")).violations().size() ==
+          1);
     // The snapshot is read before the entries that it covers.
     const Trace apart =
         Read({Of(1, 0, "'term':1") + follower,
@@ -256,7 +264,7 @@ TEST_CASE("JSON trace: the replay has messages and faults, with the trace's numb
     const std::string story = StoryOf(cluster);
     for (const char* const part :
          {"100 S0 won the election for term 1", "205 S1 received AppendEntries #",
-          "(term 1) from S0: {Term:1}.", "208 S1 received AppendEntries #",
+          "(term 1) from S0: {Term:1} entries=2.", "208 S1 received AppendEntries #",
           "209 S1 applied 7 at index 1.", "300 S0 was disconnected",
           "from S0 to S2 was lost: the link was cut.", "400 S0 was connected",
           "420 S1 started an election for term 2."})
@@ -264,6 +272,29 @@ TEST_CASE("JSON trace: the replay has messages and faults, with the trace's numb
     CHECK(cluster.network().size() == 1);
     CHECK(cluster.network().cut_links().size() == 4);
     CHECK(cluster.imported_trace()->servers.at(0).last_applied == 1);
+}
+
+TEST_CASE("JSON trace: the replay shows the result of a reply, if the trace has it") {
+    const auto story = [](const std::string& keys) {
+        return StoryOf(Played(Healthy() + Of(1, 200, "'send':{'id':1,'to':0," + keys + "}")));
+    };
+    CheckHas(story("'type':'AppendEntriesReply','ok':false"), ": term=1 success=false");
+    CheckHas(story("'type':'PreVoteReply','ok':true,'fields':'x'"), ": x voteGranted=true");
+    CheckHas(story("'type':'AppendEntries','entries':2"), ": term=1 entries=2");
+    CHECK(story("'type':'RequestVoteReply'").find("ranted") == std::string::npos);
+}
+
+TEST_CASE("JSON trace: the replay shows a change of the members") {
+    const std::string start = Json(0, "'members':[1,2]") + Healthy();
+    const auto voters = [](const sim::Cluster& cluster) {
+        return cluster.server(NodeId{2}).node().configuration().voters;
+    };
+    CHECK(voters(Played(start)) == std::vector{NodeId{1}, NodeId{2}});
+    const sim::Cluster cluster = Played(start + Json(300, "'members':[0,1]"));
+    CheckHas(StoryOf(cluster), "300 S2 was no longer a member.\n300 S0 became a member.");
+    CHECK(voters(cluster) == std::vector{NodeId{1}, NodeId{3}});
+    CHECK(cluster.leader() == NodeId{3});
+    CHECK(cluster.server(NodeId{3}).node().commit_index() == 1);
 }
 
 TEST_CASE("JSON trace: a server that has not joined is in no partition, and names are kept") {
