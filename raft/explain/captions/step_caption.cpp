@@ -62,6 +62,10 @@ void CompleteFromState(Fact& fact, const Cluster& cluster) {
     // The leader may have committed more since it sent the entries.
     if (auto* const copy = fact.As<facts::Replicated>(); copy != nullptr && cluster.Has(fact.peer))
         copy->catches_up &= cluster.server(fact.peer).node().commit_index() <= log.last_index();
+    if (auto* const message = fact.As<facts::Messaged>()) {
+        message->is_waiting =
+            message->fate == MessageFate::kDelivered && !IsReply(message->type) && server.paused();
+    }
     if (!server.disk().has_pending_writes()) return;
     const DiskState& disk = server.disk().durable();
     const auto* const vote = fact.As<facts::Voted>();
@@ -274,8 +278,9 @@ void RemoveRedundant(StepFacts& step) {
 
 // How much a fact says about its step, in ascending order.
 enum class Weight : std::uint8_t {
-    kTraffic,  // Heartbeats and replies, which change nothing.
-    kLostMessage,
+    kTraffic,      // Heartbeats and replies, which change nothing.
+    kLostTraffic,  // This and the next include messages that wait for a paused server.
+    kLostRequest,
     kAside,
     kSending,  // Entries were sent to a reachable server.
     kCount,
@@ -323,7 +328,11 @@ Weight WeightOf(const Fact& fact, const Simulation& sim) {
             return Reaches(sim, fact.peer, id) &&
                    !AreMessagesHeld(sim, fact.peer, id, Need::kAcknowledgement);
         };
-        if (message->fate == MessageFate::kLost) return Weight::kLostMessage;
+        const bool is_routine =
+            IsReply(message->type) ||
+            (message->type == MessageType::kAppendEntries && fact.last_index == 0);
+        if (message->fate == MessageFate::kLost || message->is_waiting)
+            return is_routine ? Weight::kLostTraffic : Weight::kLostRequest;
         if (message->fate != MessageFate::kSent || std::ranges::none_of(fact.servers, is_reached))
             return Weight::kTraffic;
         if (message->type == MessageType::kInstallSnapshot) return Weight::kSendingSnapshot;
@@ -547,13 +556,20 @@ LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const
     return better.empty() ? reason : better;
 }
 
+// Whether `fact` is a result of the action `main` that is worth a sentence of its own.
+bool IsConsequence(const Fact& fact, const Fact& main, const Simulation& sim) {
+    const auto* const action = main.As<facts::Acted>();
+    // The first report after an action only says that it was carried out.
+    return action != nullptr && (action->effect || !fact.Is<facts::Reported>()) &&
+           WeightOf(fact, sim) >= Weight::kAnswer;
+}
+
 // Returns `StepCaption::details`. `text` is that of the first fact of `step`.
 LocalizedText DetailsOf(const FactText& text, const StepFacts& step, const Simulation& sim) {
     LocalizedText others;
     for (const Fact& fact : std::span(step).subspan(1)) {
         // An action outweighs its consequences, of which the main one must not go untold.
-        const bool is_consequence = &fact == &step[1] && step.front().Is<facts::Acted>() &&
-                                    WeightOf(fact, sim) >= Weight::kAnswer;
+        const bool is_consequence = &fact == &step[1] && IsConsequence(fact, step.front(), sim);
         if (!IsNeverOmitted(fact) && !is_consequence) continue;
         const FactText other = DescribeFact(fact);
         // The explanation of a crash names the entries that it has lost.
@@ -704,7 +720,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     const FactText text = DescribeMainFact(step);
     caption.event = main.event;
     caption.entries = EntriesNamedBy(main);
-    caption.is_idle = WeightOf(main, sim) <= Weight::kLostMessage;
+    caption.is_idle = WeightOf(main, sim) <= Weight::kLostRequest;
     if (caption.is_idle && size == StepSize::kRound && caption.heartbeat_count > 0) {
         caption.details = text.sentence;
         return caption;

@@ -891,6 +891,11 @@ class FactWording {
         if (message.fate == MessageFate::kSent)
             return is_reply ? _("{servers} replied to {peer}.")
                             : _("{peer} sent {content} to {servers}.");
+        if (message.is_waiting) {
+            return is_singular()
+                       ? _("{server} was paused, so {content} from {peer} had to wait.")
+                       : _("{servers} were paused, so {content} from {peer} had to wait.");
+        }
         if (message.fate == MessageFate::kDelivered) {
             return !is_reply       ? _("{servers} received {content} from {peer}.")
                    : is_singular() ? _("The reply of {server} reached {peer}.")

@@ -675,7 +675,9 @@ std::optional<NodeId> RequireLeader(Analysis& why, NodeId preferred) {
                                 ? _("There must be a leader: {a}, in term {term}.")
                                 : _("{a}, the leader of term {term}, must not have been replaced."),
                             {A(*leader), {"term", why.NodeOf(*leader).current_term()}}, kNeedsTerm);
-        if (CheckNewerTerm(why, newest_leader, *leader)) CheckLink(why, *leader, newest_leader);
+        // A request must arrive before it can be rejected, so the link is named first.
+        CheckLink(why, *leader, newest_leader);
+        if (!CheckNewerTerm(why, newest_leader, *leader)) why.obstacles().clear();
         if (why.options.node.leader_disk_mode == LeaderDisk::kBlocks &&
             WaitsForDisk(why.sim, *leader))
             RequireOwnDisk(why, *leader, kNeedsDiskIdle);

@@ -344,6 +344,25 @@ TEST_CASE("step caption: of a round of heartbeats, the lost ones are told") {
           "S3, S4 and S5 did not receive a heartbeat from S1 (link cut).");
 }
 
+TEST_CASE("step caption: a lost request is told before a lost heartbeat") {
+    const std::string rounds =
+        TranscriptOf("set latency 7ms; timeout S1; run 67ms; isolate S2; transfer S2; run 20ms");
+    CHECK_MESSAGE(rounds.find("S2 did not receive TimeoutNow") != std::string::npos, rounds);
+}
+
+TEST_CASE("step caption: a paused server is not said to receive a message") {
+    const std::string rounds =
+        TranscriptOf("cluster 2; timeout S1; run 100ms; pause S2; put x 1 to S1; run 30ms");
+    CHECK_MESSAGE(rounds.find("S2 was paused, so x=1 from S1 had to wait.") != std::string::npos,
+                  rounds);
+}
+
+TEST_CASE("step caption: an action is not told twice") {
+    const std::string rounds =
+        TranscriptOf("timeout S1; run 50ms; put x 1; run 50ms; retry C1; run 20ms");
+    CHECK_MESSAGE(rounds.find("its last write.\nS1 appended") != std::string::npos, rounds);
+}
+
 TEST_CASE("step caption: a sending names every addressee, even across a cut link") {
     RecordedRun run = RunAfter(kAtRest + "partition {S1 S2} {S3 S4 S5}");
     run.StepRound();

@@ -58,6 +58,24 @@ bool HasShortfall(const WhyNotResult& result, const Precondition& precondition) 
            result.answer.english().starts_with(precondition.shortfall.english());
 }
 
+// Whether `obstacle`, if it is a server's reaction to another, is one that can take place now.
+bool IsInForce(const Cluster& cluster, const Obstacle& obstacle) {
+    using enum Obstacle::Kind;
+    const bool is_reaction =
+        obstacle.kind == kRefuses || obstacle.kind == kFollows || obstacle.kind == kNewerTerm;
+    return !is_reaction || cluster.imported_trace() ||
+           (Runs(cluster, obstacle.server) && Runs(cluster, obstacle.other_server) &&
+            !cluster.network().IsCut(obstacle.other_server, obstacle.server));
+}
+
+// Whether the short answer counts the votes for a server that is down or paused.
+bool CountsForStoppedServer(const Cluster& cluster, const WhyNotResult& result) {
+    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        const std::string words = PrintServer(server.id()) + " can count only";
+        return !Runs(cluster, server.id()) && result.answer.english().starts_with(words);
+    });
+}
+
 // Asks questions, and checks every sentence of the answers.
 struct Examiner {
     std::vector<ClaimKind> kinds = AllClaimKinds();
@@ -88,13 +106,17 @@ struct Examiner {
         for (const Precondition& precondition : result.preconditions) {
             is_in_details |= HasShortfall(result, precondition);
             for (const Obstacle& obstacle : precondition.obstacles) {
-                is_in_details |= result.answer.english().starts_with(obstacle.text.english());
+                const bool is_answer = result.answer.english().starts_with(obstacle.text.english());
+                is_in_details |= is_answer;
+                if (is_answer && !IsInForce(claim.cluster(), obstacle))
+                    return "ANOTHER OBSTACLE COMES FIRST\n";
                 // Only an election gets around a fault that the details call an obstacle.
                 if (promises_goal && !needs_election && obstacle.kind <= Obstacle::Kind::kHeld)
                     return "THE ANSWER CONTRADICTS: " + obstacle.text.english() + "\n";
             }
         }
         std::string errors = is_in_details ? "" : Check(claim, result.answer);
+        if (CountsForStoppedServer(claim.cluster(), result)) errors += "THE SERVER IS STOPPED\n";
         if (!promises_goal && !claim.cluster().imported_trace() && claim.Reached(Waited(claim)))
             errors += "THE OBSTACLE DOES NOT LAST\n";
         return errors;
