@@ -514,7 +514,6 @@ Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const cor
 // Like `WriteFigure` for the summary of `run`, or writes the script from which that is drawn.
 Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const RenderOptions& options,
                           PendingFiles* pending) {
-    if (run.cluster().imported_trace()) return Error{_("--summary is only for a script")};
     const exports::FigureOptions& chosen = *options.figure;
     const auto range = core::RangeOf(run.script(), chosen.range_start, chosen.range_end);
     if (!range.ok()) return Error{range.error()};

@@ -295,6 +295,8 @@ FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& 
 views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::FigureOptions chosen,
                                      raft::sim::Micros from,
                                      std::optional<raft::sim::Position> to) {
+    if (run.cluster().imported_trace())
+        return {.warning = _("an imported trace has no summary; choose its moments for a figure")};
     raft::sim::History& history = run.history();
     raft::sim::HistoryCursor end =
         run.narration().has_unseen_future ? history.cursor() : EndOfRun(history);

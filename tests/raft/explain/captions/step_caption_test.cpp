@@ -360,7 +360,7 @@ TEST_CASE("step caption: a paused server is not said to receive a message") {
 TEST_CASE("step caption: an action is not told twice") {
     const std::string rounds =
         TranscriptOf("timeout S1; run 50ms; put x 1; run 50ms; retry C1; run 20ms");
-    CHECK_MESSAGE(rounds.find("its last write.\nS1 appended") != std::string::npos, rounds);
+    CHECK_MESSAGE(rounds.find("C1 retried its") == rounds.rfind("C1 retried"), rounds);
 }
 
 TEST_CASE("step caption: a sending names every addressee, even across a cut link") {
