@@ -1029,9 +1029,9 @@ if (name === 'chromium') {
     return JSON.parse(localStorage.getItem('raftarium progress'))[1].map(row => row.slice(2));
   };
 
-  // Runs in the page. Takes one step in a lesson or a review, with `luck` from 0 to 1. If that was an
+  // Runs in the page. Takes one step in a lesson or a review, with `fraction` from 0 to 1. If that was an
   // answer, returns its question and whether it was right.
-  const studyOneStep = luck => {
+  const studyOneStep = fraction => {
     const find = pattern => [...content.querySelectorAll('button')].find(one => pattern.test(one.textContent));
     const press = button => {
       button.click();
@@ -1043,7 +1043,7 @@ if (name === 'chromium') {
     if (find(/^Next lesson/)) return void press(find(/^Back/));
     if (find(/^(Skip|Show solution)/) || choices.length === 0)
       return void press(find(/^(Skip|Show solution)/) ?? content.querySelector('.primary'));
-    press(choices[Math.floor(luck * choices.length)]);
+    press(choices[Math.floor(fraction * choices.length)]);
     return {question: decodeURIComponent(question), isRight: /Correct\./.test(content.textContent)};
   };
 
