@@ -671,13 +671,16 @@ std::optional<NodeId> RequireLeader(Analysis& why, NodeId preferred) {
             return leader;
         }
         why.needed_servers.insert(*leader);
-        why.AddPrecondition(newest_leader == leader
-                                ? _("There must be a leader: {a}, in term {term}.")
-                                : _("{a}, the leader of term {term}, must not have been replaced."),
-                            {A(*leader), {"term", why.NodeOf(*leader).current_term()}}, kNeedsTerm);
-        // A request must arrive before it can be rejected, so the link is named first.
-        CheckLink(why, *leader, newest_leader);
-        if (!CheckNewerTerm(why, newest_leader, *leader)) why.obstacles().clear();
+        // A successor can reject only the requests that reach it.
+        if (AreConnected(why.sim, *leader, newest_leader) || !CheckReplaced(why, *leader)) {
+            why.AddPrecondition(
+                newest_leader == leader
+                    ? _("There must be a leader: {a}, in term {term}.")
+                    : _("{a}, the leader of term {term}, must not have been replaced."),
+                {A(*leader), {"term", why.NodeOf(*leader).current_term()}}, kNeedsTerm);
+            CheckNewerTerm(why, newest_leader, *leader);
+        }
+        if (!why.Met()) CheckLink(why, *leader, newest_leader);
         if (why.options.node.leader_disk_mode == LeaderDisk::kBlocks &&
             WaitsForDisk(why.sim, *leader))
             RequireOwnDisk(why, *leader, kNeedsDiskIdle);

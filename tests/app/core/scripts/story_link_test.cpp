@@ -34,7 +34,7 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"deaf-follower", kDisturbs},
         {"deaf-leader", kFollows},
         {"partial-partition", kRefuses},
-        {"leader-of-nobody", kNewerTerm},
+        {"leader-of-nobody", kReplaced},
         {"highest-term", kRefuses},
         {"vote-rejected", kOutside},
         {"slow-disks", kSlow},
