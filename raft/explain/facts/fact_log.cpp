@@ -610,6 +610,7 @@ void FactLog::AddMisplacedEntry(const Event& event, const LogChanged& body) {
 
 void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
+    if (body.reason == kKept) Write(PlainFact(event));
     if (!event.ground_truth || body.reason == kKept) return;
     const NodeId server = *event.server;
     if (body.reason == kConflict || body.reason == kInstalled) AddLostEntries(event, body);

@@ -954,9 +954,8 @@ std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cl
                server.node().current_term() == term;
     });
     const Cluster earlier = context.states.After(last->event);
-    if (last->weight > SummaryItem::Weight::kContext || followers.empty() ||
-        earlier.now() == end.now() || earlier.leader() != leader ||
-        earlier.server(*leader).node().current_term() != term)
+    if (last->weight > SummaryItem::Weight::kContext || earlier.now() == end.now() ||
+        earlier.leader() != leader || earlier.server(*leader).node().current_term() != term)
         return {};
     const auto say = [&](const MsgId& text) {
         return FormatText(text, {{"leader", PrintServer(*leader)},
@@ -968,6 +967,7 @@ std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cl
                            say(_("{leader} cannot commit")),
                            say(_("{leader} no longer reached a majority."))};
     }
+    if (followers.empty()) return {};
     return SummaryItem{
         SummaryItem::Weight::kResult, end.last_event(), say(_("{leader} stays leader")),
         say(_("{leader} remained the leader of term {term}, and {servers} followed it."))};

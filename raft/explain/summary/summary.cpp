@@ -18,6 +18,7 @@ namespace {
 // In a long run, a summary considers only the latest facts and intervals, and earlier failures.
 constexpr std::size_t kSummaryFactsMax = 1000;
 constexpr std::ptrdiff_t kIntervalsMax = 30;
+constexpr std::size_t kStepsMax = 8;
 
 // Whether a summary may need a fact for `event`, although `FactLog` does not always record one.
 bool IsUnlogged(const Event& event) {
@@ -388,7 +389,6 @@ void ReduceSteps(std::vector<StepDraft>& drafts) {
                 i += 1;
         }
     }
-    constexpr std::size_t kStepsMax = 8;
     while (drafts.size() > kStepsMax) {
         // The first failure is the likeliest cause of the outcome.
         const bool keeps_first = drafts.front().main.weight == kFailure;
@@ -573,11 +573,13 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         context.HasEntriesToShow(states.After(range.last_event)) ||
         std::ranges::any_of(range.facts, &Fact::Is<facts::Overwritten, facts::Requested>);
     const std::vector<SummaryItem> items = ItemsInDetail(context, range);
-    // If no item tells what has led to the violation, the outline does.
+    // If no item tells what has led to the violation, the outline does, unless it is too long.
     const bool lacks_cause =
         std::ranges::count(items, SummaryItem::Weight::kFailure, &SummaryItem::weight) == 1;
-    if (range.has_violation && (range.log.is_hand_delivered() || lacks_cause))
-        return SummaryOfOutline(range, after_event, states, context.shows_logs);
+    if (range.has_violation && (range.log.is_hand_delivered() || lacks_cause)) {
+        Summary outline = SummaryOfOutline(range, after_event, states, context.shows_logs);
+        if (range.log.is_hand_delivered() || outline.steps.size() <= kStepsMax) return outline;
+    }
 
     std::vector<StepDraft> drafts = DraftsOf(items, states);
     const auto first_complete = std::ranges::find_if(

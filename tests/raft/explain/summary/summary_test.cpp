@@ -355,7 +355,23 @@ TEST_CASE("summary: a fault that has delayed nothing is not called a cause") {
 TEST_CASE("summary: it neither hides a lost majority, nor blames a timeout for a cut") {
     CHECK(TextOf(kWritten + "crash S3; crash S4; crash S5; run 500ms", "cluster 5; " + kStaging)
               .ends_with("S1 no longer reached a majority.\n"));
+    CHECK(TextOf(kWritten + "crash S2; crash S3; run 500ms")
+              .ends_with("S1 no longer reached a majority.\n"));
     CHECK_FALSE(HasSubstring(TextOf(kWritten + "isolate S1; timeout S3; run 100ms"), "forced"));
+}
+
+TEST_CASE("summary: a long way to a violation has at most eight steps") {
+    const Summary summary =
+        SummaryOf("random-faults; run 20s", "seed 2; cluster 5; break keep-leading; ");
+    REQUIRE(HasSubstring(TranscriptOf(summary, Language{}), "was violated"));
+    CHECK(summary.steps.size() <= 8);
+}
+
+TEST_CASE("summary: it tells the entry that a changed rule has kept") {
+    const std::string text = TextOf(
+        "given S1 term 2 log [2]; given S2 term 2 log [1 1]; given S3 term 2 log [1 1]; "
+        "break keep-after-conflict; timeout S1; run 100ms");
+    CHECK_MESSAGE(HasSubstring(text, "kept entry 2"), text);
 }
 
 TEST_CASE("summary: only the leader's own entry is counted, after the overwrite that it needs") {
