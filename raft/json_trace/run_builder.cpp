@@ -281,7 +281,9 @@ void RunBuilder::AddState(const TraceLine& line, TraceEvent location, bool resta
     if (state_changed && (role != kWins || (old_role == kWins && line.log)))
         Emit(location, role == kWins ? kCampaigns : role);
     if (line.log || line.snapshot_index) AddLog(line, location);
-    const Index snapshot = line.snapshot_index.value_or(server.reported_snapshot_index);
+    const bool has_whole_log = line.log && line.first_index.value_or(1) <= 1;
+    const Index snapshot =
+        line.snapshot_index.value_or(has_whole_log ? 0 : server.reported_snapshot_index);
     if (std::exchange(server.reported_snapshot_index, snapshot) != snapshot)
         Emit(location, kSnapshots).trace_event.index = snapshot;
     if (state_changed && role == kWins) Emit(location, role);

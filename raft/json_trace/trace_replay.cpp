@@ -90,8 +90,8 @@ Message MessageOf(const TraceMessage& recorded) {
 // Returns the fields that the trace gives for `message`, such as "term=2 success=false".
 std::string FieldsOf(const TraceMessage& message) {
     const TraceEvent& sent = message.send_event;
-    std::string text =
-        message.fields_text.empty() ? "term=" + std::to_string(sent.term) : message.fields_text;
+    if (!message.fields_text.empty()) return message.fields_text;
+    std::string text = "term=" + std::to_string(sent.term);
     if (!sent.entries.empty()) text += " entries=" + std::to_string(sent.entries.size());
     if (!message.success || !IsReply(message.type)) return text;
     const bool is_vote = message.type == MessageType::kRequestVoteReply ||
@@ -123,7 +123,7 @@ MsgId WordingOf(const TraceEvent& event) {
         case TraceEventKind::kChangesLog:
             return _("{server} changed its log from index {index} on");
         case TraceEventKind::kSnapshots:
-            if (event.index == 0) return _("{server} no longer had a snapshot");
+            if (event.index == 0) return _("{server} reported its log without a snapshot");
             return _("{server} now had a snapshot up to index {index}");
         case TraceEventKind::kCommits:
             return _("{server} set its commitIndex to {index}");

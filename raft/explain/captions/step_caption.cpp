@@ -63,8 +63,9 @@ void CompleteFromState(Fact& fact, const Cluster& cluster) {
     if (auto* const copy = fact.As<facts::Replicated>(); copy != nullptr && cluster.Has(fact.peer))
         copy->catches_up &= cluster.server(fact.peer).node().commit_index() <= log.last_index();
     if (auto* const message = fact.As<facts::Messaged>()) {
+        const NodeId receiver = IsReply(message->type) ? fact.peer : fact.server();
         message->is_waiting =
-            message->fate == MessageFate::kDelivered && !IsReply(message->type) && server.paused();
+            message->fate == MessageFate::kDelivered && cluster.server(receiver).paused();
     }
     if (!server.disk().has_pending_writes()) return;
     const DiskState& disk = server.disk().durable();

@@ -249,7 +249,7 @@ struct Messaged {
     MessageType type = MessageType::kAppendEntries;
     MessageFate fate = MessageFate::kSent;  // Or `kDelivered` or `kLost`.
     LossReason loss_reason = LossReason::kNone;
-    bool is_waiting = false;  // It is a request that was delivered to a paused server.
+    bool is_waiting = false;  // It was delivered to a paused server.
     bool operator==(const Messaged&) const = default;
 };
 // A late, reordered or duplicated message from `peer` reached `servers`.

@@ -891,6 +891,10 @@ class FactWording {
         if (message.fate == MessageFate::kSent)
             return is_reply ? _("{servers} replied to {peer}.")
                             : _("{peer} sent {content} to {servers}.");
+        if (message.is_waiting && is_reply) {
+            return is_singular() ? _("{peer} was paused, so the reply of {server} had to wait.")
+                                 : _("{peer} was paused, so the replies of {servers} had to wait.");
+        }
         if (message.is_waiting) {
             return is_singular()
                        ? _("{server} was paused, so {content} from {peer} had to wait.")

@@ -219,6 +219,10 @@ TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {
     const sim::Cluster older =
         Played(Healthy() + leader + Of(0, 400, "'fault':'restart','snapshot':1,'log':[[1,8]]"));
     CHECK(older.server(NodeId{3}).node().log().first_index() == 2);
+    const sim::Cluster without =
+        Played(Healthy() + leader + Of(0, 400, "'fault':'restart','log':[[1,7]],'commit':0"));
+    CHECK(without.server(NodeId{3}).node().log().first_index() == 1);
+    CHECK(without.server(NodeId{3}).node().commit_index() == 0);
     CHECK(Played(Healthy() + leader + Of(2, 400, "'from':2,'log':[[1,5]]")).violations().size() ==
           1);
     // The snapshot is read before the entries that it covers.
@@ -264,7 +268,7 @@ TEST_CASE("JSON trace: the replay has messages and faults, with the trace's numb
     const std::string story = StoryOf(cluster);
     for (const char* const part :
          {"100 S0 won the election for term 1", "205 S1 received AppendEntries #",
-          "(term 1) from S0: {Term:1} entries=2.", "208 S1 received AppendEntries #",
+          "(term 1) from S0: {Term:1}.", "208 S1 received AppendEntries #",
           "209 S1 applied 7 at index 1.", "300 S0 was disconnected",
           "from S0 to S2 was lost: the link was cut.", "400 S0 was connected",
           "420 S1 started an election for term 2."})
@@ -279,7 +283,7 @@ TEST_CASE("JSON trace: the replay shows the result of a reply, if the trace has 
         return StoryOf(Played(Healthy() + Of(1, 200, "'send':{'id':1,'to':0," + keys + "}")));
     };
     CheckHas(story("'type':'AppendEntriesReply','ok':false"), ": term=1 success=false");
-    CheckHas(story("'type':'PreVoteReply','ok':true,'fields':'x'"), ": x voteGranted=true");
+    CheckHas(story("'type':'PreVoteReply','ok':true"), ": term=1 voteGranted=true");
     CheckHas(story("'type':'AppendEntries','entries':2"), ": term=1 entries=2");
     CHECK(story("'type':'RequestVoteReply'").find("ranted") == std::string::npos);
 }

@@ -360,6 +360,7 @@ TEST_CASE("step caption: a paused server is not said to receive a message") {
 TEST_CASE("step caption: an action is not told twice") {
     const std::string rounds =
         TranscriptOf("timeout S1; run 50ms; put x 1; run 50ms; retry C1; run 20ms");
+    REQUIRE(rounds.find("C1 retried its") != std::string::npos);
     CHECK_MESSAGE(rounds.find("C1 retried its") == rounds.rfind("C1 retried"), rounds);
 }
 

@@ -296,8 +296,8 @@ struct StageClaim {
         const Network& with = (is_sent ? after : before).network();
         const Network& without = (is_sent ? before : after).network();
         const auto ends = IsReply(told.type) ? std::pair(id, fact.peer) : std::pair(fact.peer, id);
-        if (told.fate == MessageFate::kDelivered && !IsReply(told.type) &&
-            told.is_waiting != after.server(id).paused())
+        if (told.fate == MessageFate::kDelivered &&
+            told.is_waiting != after.server(ends.second).paused())
             return false;
         if (told.loss_reason == LossReason::kReceiverDown) return !after.server(ends.second).up();
         return std::ranges::any_of(with.InFlight(), [&](const InFlightMessage* in_flight) {
