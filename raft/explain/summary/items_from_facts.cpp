@@ -51,7 +51,8 @@ MsgId TitleOfEvent(const Fact& fact) {
         if (observed->state == ObservedServerState::kCut) return _("{server} is cut off");
         if (observed->state == ObservedServerState::kHealed) return _("{server} reconnects");
         if (observed->state >= ObservedServerState::kAdded) return _("A membership change");
-        return observed->was_down ? _("{server} restarts") : _("{server} commits");
+        if (observed->was_down) return _("{server} restarts");
+        return observed->has_commit ? _("{server} commits") : MsgId();
     }
     if (ReportedNodeEvent<SnapshotTaken>(fact) != nullptr)
         return fact.servers.size() == 1 ? _("{server} takes a snapshot") : _("Logs are compacted");

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "raft/base/text.h"
+#include "raft/explain/facts/fact_log.h"
 #include "tests/harness.h"
 #include "tests/raft/sim/helpers.h"
 
@@ -358,6 +359,24 @@ TEST_CASE("summary: it neither hides a lost majority, nor blames a timeout for a
     CHECK(TextOf(kWritten + "crash S2; crash S3; run 500ms")
               .ends_with("S1 no longer reached a majority.\n"));
     CHECK_FALSE(HasSubstring(TextOf(kWritten + "isolate S1; timeout S3; run 100ms"), "forced"));
+}
+
+TEST_CASE("summary: of the events of a trace, only a commit has the title of a commit") {
+    History history;
+    for (const char* const line : {"cluster 2", "recorded logs", "seen S1 log 1 [1]"})
+        Type(history, line);
+    const auto title_of = [&](const std::string& change) {
+        REQUIRE(history.Do(std::get<Command>(*ParseLine("seen S1 " + change + " \"A.\""))).ok());
+        FactLog log(/*keeps_minor_facts=*/true);
+        for (const Event& event : history.cluster().events()) log.Add(event);
+        history.ClearEvents();
+        const auto& facts = log.milestones().empty() ? log.minor_facts() : log.milestones();
+        REQUIRE(facts.size() == 1);
+        return TitleOfFact(facts[0]).english();
+    };
+    for (const std::string change : {"candidate term 1", "follower term 2", "snapshot 1"})
+        CHECK_MESSAGE(title_of(change) != "S1 commits", change);
+    CHECK(title_of("commit 1") == "S1 commits");
 }
 
 TEST_CASE("summary: a long way to a violation has at most eight steps") {
