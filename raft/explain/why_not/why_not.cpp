@@ -18,7 +18,7 @@ MsgId QuestionAbout(const Goal& goal) {
     switch (goal.kind) {
         case Goal::Kind::kLeader:
             return goal.server == NodeId{} ? _("Why is there no leader?")
-                                           : _("Why is {a} not the leader?");
+                                           : _("Why does {a} not lead the cluster?");
         case Goal::Kind::kStable:
             return _("Why is there no stable leader?");
         case Goal::Kind::kCommit:
