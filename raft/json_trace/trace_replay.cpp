@@ -351,9 +351,17 @@ class ReplayBuilder {
         topology_ = topology;
     }
 
+    // Whether `event`, one of `run_.events`, adds entries that its line has only as a snapshot.
+    [[nodiscard]] bool ExpandsSnapshot(const TraceEvent& event) const {
+        if (!event.Is(TraceEventKind::kChangesLog) || &event == &run_.events.back()) return false;
+        const TraceEvent& next = *std::next(&event);
+        return next.Is(TraceEventKind::kSnapshots) && OrderOf(next) == OrderOf(event) &&
+               next.index >= event.index;
+    }
+
     void Record(const TraceEvent& event) {
         sim::Observation observation = ObservationOf(run_, event);
-        observation.text = Describe(event);
+        if (!ExpandsSnapshot(event)) observation.text = Describe(event);
         const bool after_campaign = event.Is(TraceEventKind::kWins) && run_.messages.empty();
         const StepNumber step_number = RecordObservation(
             std::move(observation), after_campaign ? campaign_steps_[event.server] : 0);

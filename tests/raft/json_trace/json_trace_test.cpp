@@ -215,6 +215,7 @@ TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {
     CHECK(cluster.server(NodeId{1}).node().log().base() == EntryId{1, 2});
     CHECK(cluster.imported_trace()->uncompacted_nodes[0].log().At(2).label()->text == "8");
     CheckHas(StoryOf(cluster), "320 S1 now had a snapshot up to index 2.");
+    CHECK(StoryOf(cluster).find("320 S1 changed") == std::string::npos);
     // A server may restart from an older snapshot, and a snapshot hides no violation.
     const sim::Cluster older =
         Played(Healthy() + leader + Of(0, 400, "'fault':'restart','snapshot':1,'log':[[1,8]]"));
