@@ -1095,7 +1095,8 @@ class ExportSheet {
                     : _("A figure shows the servers, and not this slide. The desktop program "
                         "exports slides."),
                 {.is_small = true});
-        } else if (content_ == ExportContent::kFigure && !HasPanelTexts()) {
+        } else if (content_ == ExportContent::kFigure && !HasPanelTexts() &&
+                   view_.cluster.Knows(raft::sim::Knowledge::kInternals)) {
             form_.Paragraph(_("This figure shows one moment."), {.is_small = true, .width = -210});
             if (form_.Button(_("Summarize the whole run")))
                 dialog_.content = ExportContent::kSummary;
