@@ -131,6 +131,11 @@ static bool HasSurvivedRandomFaults(const raft::sim::Cluster& cluster) {
 bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {
     while (playback_.playing() && history_.total_work() < work_limit &&
            !runner_.is_seeking(history_) && !WaitsForReader()) {
+        // What happened after the end of a trace is unknown.
+        if (cluster().imported_trace() && history_.at_end() && runner_.finished(history_)) {
+            playback_.Pause();
+            break;
+        }
         const std::optional<Micros> due = runner_.NextMoveDue(history_);
         if (!due || *due - history_.now() > duration) return Run(duration);
         duration -= std::max<Micros>(*due - history_.now(), 0);

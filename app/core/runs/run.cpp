@@ -25,14 +25,14 @@ Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
     if (document_.script().is_resumed) jobs_.Finish();
 }
 
-// Returns the command that seeks the first fault, if `script` is the replay of a failing trace.
-static std::optional<raft::sim::GoTo> FirstFaultOf(const LoadedScript& script) {
+// Returns the command that seeks the first fault of a trace's replay, or else its beginning.
+static raft::sim::GoTo OpeningOfReplay(const LoadedScript& script) {
     const std::string name = raft::json_trace::kFirstFaultBookmark.english();
     const auto count = [&](const raft::sim::Command& command) {
         return std::ranges::count(script.script.lines, command, &raft::sim::Script::Line::command);
     };
     if (count(raft::sim::SetBookmark{name}) <= count(raft::sim::RemoveBookmark{name}))
-        return std::nullopt;
+        return raft::sim::GoTo{.at = 0};
     return raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = name};
 }
 
@@ -44,12 +44,12 @@ void Run::Begin(LoadedScript script, bool same_id) {
         jobs_.Append([this] { return document_.ReplaySlice(); });
         return jobs_.AppendAction([this] { document_.FinishResuming(); });
     }
-    if (const auto fault = FirstFaultOf(document_.script()); fault && lesson_.narrates()) {
+    if (IsTraceReplay(document_.script()) && lesson_.narrates()) {
         // Instead of pages, the whole trace is replayed, so that the timeline shows what follows.
         lesson_.lesson_runner() = {};
         jobs_.Append([this] { return document_.ReplaySlice(); });
-        return jobs_.AppendAction([this, fault] {
-            (void)history().Do(*fault);
+        return jobs_.AppendAction([this] {
+            (void)history().Do(OpeningOfReplay(document_.script()));
             document_.Pause();
             document_.Sync();
         });

@@ -43,6 +43,8 @@ says "Election Safety" run a.raft
 "$program" export two-leaders.log >exported.raft && grep -q '^seen S2 leader' exported.raft ||
     fail "export does not take a trace"
 "$program" render two-leaders.log --figure diagram -o a.svg >/dev/null || fail "render does not take a trace"
+"$program" render two-leaders.log --size 320x240 --length 1s --fps 1 -o a.gif >/dev/null ||
+    fail "render makes no video of a trace"
 says "does not contain the data for this view" render two-leaders.log --figure logs -o logs.svg
 says "does not contain enough" drive < <(cat a.raft; echo why not leader)
 says "cannot change a JSON trace" run two-leaders.log --seed 2

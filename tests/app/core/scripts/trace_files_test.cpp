@@ -59,6 +59,22 @@ TEST_CASE("trace files: a JSON trace with a bug opens at its violation") {
     CheckOpensAtViolation(workspace);
 }
 
+TEST_CASE("trace files: a JSON trace without a bug moves in steps, and Play stops at its end") {
+    const TempDir folder;
+    std::ofstream(folder.At("elm.jsonl")) << kSecondServer;
+    core::Workspace workspace(core::LoadScript(folder.At("elm.jsonl")).value());
+    workspace.Narrate();
+    workspace.FinishWork();
+    CHECK(workspace.run().document().notice().text.english().starts_with("A recorded run"));
+    CHECK(workspace.run().cluster().now() == 0);
+    workspace.Apply(views::StepForward{});
+    CHECK(workspace.run().cluster().now() == 300 * raft::kMillisecond);
+    workspace.run().document().Play();
+    for (int second = 0; second < 60; ++second) workspace.Advance(raft::kSecond);
+    CHECK_FALSE(workspace.run().playing());
+    CHECK(workspace.run().cluster().now() == 900 * raft::kMillisecond);
+}
+
 TEST_CASE("trace files: dropped files without a trace change nothing") {
     const TempDir folder;
     std::ofstream(folder.At("a.log")) << "a1 became leader at term 2\n";
