@@ -90,9 +90,9 @@ Message MessageOf(const TraceMessage& recorded) {
 // Returns the fields that the trace gives for `message`, such as "term=2 success=false".
 std::string FieldsOf(const TraceMessage& message) {
     const TraceEvent& sent = message.send_event;
-    if (!message.fields_text.empty()) return message.fields_text;
     std::string text = "term=" + std::to_string(sent.term);
     if (!sent.entries.empty()) text += " entries=" + std::to_string(sent.entries.size());
+    if (!message.fields_text.empty()) text = message.fields_text;
     if (!message.success || !IsReply(message.type)) return text;
     const bool is_vote = message.type == MessageType::kRequestVoteReply ||
                          message.type == MessageType::kPreVoteReply;

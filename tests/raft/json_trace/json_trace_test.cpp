@@ -284,7 +284,7 @@ TEST_CASE("JSON trace: the replay shows the result of a reply, if the trace has 
         return StoryOf(Played(Healthy() + Of(1, 200, "'send':{'id':1,'to':0," + keys + "}")));
     };
     CheckHas(story("'type':'AppendEntriesReply','ok':false"), ": term=1 success=false");
-    CheckHas(story("'type':'PreVoteReply','ok':true"), ": term=1 voteGranted=true");
+    CheckHas(story("'type':'PreVoteReply','ok':true,'fields':'x'"), ": x voteGranted=true");
     CheckHas(story("'type':'AppendEntries','entries':2"), ": term=1 entries=2");
     CHECK(story("'type':'RequestVoteReply'").find("ranted") == std::string::npos);
 }
