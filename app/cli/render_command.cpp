@@ -576,7 +576,7 @@ Result<bool> WriteVideo(core::Workspace& workspace, const views::UiState& ui,
         return line.command.template Is<raft::sim::Say>();
     });
     exports::VideoOptions video = *options.video;
-    video.narrated |= options.narrated_by_default && has_texts && !IsTraceReplay(script);
+    video.narrated = video.narrated || (options.narrated_by_default && has_texts);
     if (video.narrated && HasLessonLayout(script.kind) && !options.main_view_only &&
         (options.dock_view || options.main_view))
         return Error{

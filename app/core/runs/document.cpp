@@ -82,13 +82,17 @@ void Document::PlayThrough() {
     playback_.Play();
 }
 
+bool Document::IsAtFinalState() const {
+    return runner_.finished(history_) &&
+           (cluster().is_draw_only() || (cluster().imported_trace() && history_.at_end()));
+}
+
 void Document::Advance(Micros elapsed) {
     // The pace changes within a frame, so it is sampled at this interval of real time.
     constexpr Micros kTick = raft::sim::kMillisecond;
     // Limit the events per frame; a busy cluster then plays more slowly.
     constexpr EventId kEventsMax = 10'000;
-    if (stops_at_pauses_ && cluster().is_draw_only() && runner_.finished(history_))
-        playback_.Pause();
+    if (stops_at_pauses_ && IsAtFinalState()) playback_.Pause();
     if (!playback_.playing()) {
         milestone_line_ = {};
         return;
@@ -130,12 +134,7 @@ static bool HasSurvivedRandomFaults(const raft::sim::Cluster& cluster) {
 
 bool Document::PlayMoves(Micros duration, std::uint64_t work_limit) {
     while (playback_.playing() && history_.total_work() < work_limit &&
-           !runner_.is_seeking(history_) && !WaitsForReader()) {
-        // What happened after the end of a trace is unknown.
-        if (cluster().imported_trace() && history_.at_end() && runner_.finished(history_)) {
-            playback_.Pause();
-            break;
-        }
+           !runner_.is_seeking(history_) && !WaitsForReader() && !IsAtFinalState()) {
         const std::optional<Micros> due = runner_.NextMoveDue(history_);
         if (!due || *due - history_.now() > duration) return Run(duration);
         duration -= std::max<Micros>(*due - history_.now(), 0);

@@ -240,6 +240,8 @@ class Document {
     [[nodiscard]] raft::explain::FindEvent Finder() {
         return [this](raft::sim::EventId id) { return Find(id); };
     }
+    // Whether the run is a drawing, or a trace at its end. Neither can be simulated any further.
+    [[nodiscard]] bool IsAtFinalState() const;
     // Lets `duration` of simulated time pass, one move at a time. Returns false if the frame must
     // end earlier: at a pause, a seek, a text to read, or when `total_work` reaches `work_limit`.
     bool PlayMoves(raft::sim::Micros duration, std::uint64_t work_limit);

@@ -10,6 +10,7 @@
 #include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/types/print.h"
 
@@ -25,6 +26,12 @@ Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
     if (document_.script().is_resumed) jobs_.Finish();
 }
 
+static bool IsTraceReplay(const LoadedScript& script) {
+    return script.kind == RunKind::kScenario &&
+           std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::BeginTrace>,
+                               &raft::sim::Script::Line::command);
+}
+
 // Returns the command that seeks the first fault of a trace's replay, or else its beginning.
 static raft::sim::GoTo OpeningOfReplay(const LoadedScript& script) {
     const std::string name = raft::json_trace::kFirstFaultBookmark.english();
@@ -36,7 +43,7 @@ static raft::sim::GoTo OpeningOfReplay(const LoadedScript& script) {
     return raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = name};
 }
 
-void Run::Begin(LoadedScript script, bool same_id) {
+void Run::Begin(LoadedScript script, bool same_id, bool needs_pages) {
     document_.Reset(std::move(script), same_id);
     lesson_.Reset();
     jobs_.Clear();
@@ -44,7 +51,7 @@ void Run::Begin(LoadedScript script, bool same_id) {
         jobs_.Append([this] { return document_.ReplaySlice(); });
         return jobs_.AppendAction([this] { document_.FinishResuming(); });
     }
-    if (IsTraceReplay(document_.script()) && lesson_.narrates()) {
+    if (IsTraceReplay(document_.script()) && lesson_.narrates() && !needs_pages) {
         // Instead of pages, the whole trace is replayed, so that the timeline shows what follows.
         lesson_.lesson_runner() = {};
         jobs_.Append([this] { return document_.ReplaySlice(); });
@@ -75,15 +82,15 @@ void Run::Begin(LoadedScript script, bool same_id) {
     });
 }
 
-void Run::Narrate() {
+void Run::Narrate(bool needs_pages) {
     lesson_.SetNarrates(true);
     if (script().is_resumed) return;
-    Begin(script(), true);
+    Begin(script(), true, needs_pages);
     jobs_.RunInitialSlices();
 }
 
 std::size_t Run::GoToPage(std::size_t page) {
-    Narrate();
+    Narrate(/*needs_pages=*/true);
     std::size_t page_count = 0;  // A scenario forgets its page count when it ends.
     jobs_.Append([&] {
         page_count = std::max(page_count, narration().page_count);

@@ -55,10 +55,10 @@ class Run {
     // ---- Time ----
 
     // Starts `script` (see `Document::Reset`). Work that can take long is left in `jobs()`, such as
-    // replaying an autosave.
-    void Begin(LoadedScript script, bool same_id = false);
+    // replaying an autosave. The texts of an imported trace become pages only with `needs_pages`.
+    void Begin(LoadedScript script, bool same_id = false, bool needs_pages = false);
     // Turns narration on, and restarts the script unless it is an autosave.
-    void Narrate();
+    void Narrate(bool needs_pages = false);
     // Narrates up to `page` (from 1), or to the end, immediately. Returns the number of pages.
     std::size_t GoToPage(std::size_t page);
     // Plays for `elapsed` microseconds of wall-clock time. REQUIRES: elapsed >= 0.

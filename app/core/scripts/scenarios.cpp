@@ -17,7 +17,6 @@
 #include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"
-#include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace app::core {
@@ -65,12 +64,6 @@ const std::vector<Topic>& Course() {
 
 bool HasSlideTitles(const raft::sim::Script& script) {
     return std::ranges::any_of(script.lines, &raft::sim::Command::Is<raft::sim::SlideTitle>,
-                               &raft::sim::Script::Line::command);
-}
-
-bool IsTraceReplay(const LoadedScript& script) {
-    return script.kind == RunKind::kScenario &&
-           std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::BeginTrace>,
                                &raft::sim::Script::Line::command);
 }
 

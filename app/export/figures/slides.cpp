@@ -101,7 +101,7 @@ Result<StepList> ListSteps(const DeckPart& part) {
     const core::LoadedScript& script = part.script;
     StepList list{.is_edited_summary = part.is_summary};
     core::Run run(script);
-    const std::size_t page_count = IsTraceReplay(script) ? 0 : run.GoToPage(SIZE_MAX);
+    const std::size_t page_count = run.GoToPage(SIZE_MAX);
     list.has_pages = page_count > 0;
     if (!list.has_pages) run.document().FinishScript();
     if (const auto& problem = run.document().script_problem())

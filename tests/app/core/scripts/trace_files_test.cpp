@@ -72,7 +72,10 @@ TEST_CASE("trace files: a JSON trace without a bug moves in steps, and Play stop
     workspace.run().document().Play();
     for (int second = 0; second < 60; ++second) workspace.Advance(raft::kSecond);
     CHECK_FALSE(workspace.run().playing());
+    CHECK_FALSE(workspace.run().document().notice().is_outdated);  // It is the verdict.
     CHECK(workspace.run().cluster().now() == 900 * raft::kMillisecond);
+    // Videos and slides show its texts as pages.
+    CHECK(workspace.run().GoToPage(SIZE_MAX) == 2);
 }
 
 TEST_CASE("trace files: dropped files without a trace change nothing") {
