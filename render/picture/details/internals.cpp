@@ -669,7 +669,7 @@ class InternalsServer {
                   "I/O, and lists what to persist, send and apply in a Ready."),
             .citation = _("paper Fig. 2 · etcd: RawNode"),
             .highlighted = IsNextStage(Stage::kStep),
-            .note = Say(_("Step(msg) · Tick() · Propose()"))};
+            .note = Say(_("Step · Tick · Propose"))};
         const auto add = [&](std::string text, bool highlighted) {
             card.lines.push_back({.text = std::move(text), .highlighted = highlighted});
         };
