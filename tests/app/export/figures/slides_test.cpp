@@ -135,9 +135,14 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
                 return std::ranges::any_of(part.script.script.lines,
                                            [&](const auto& line) { return Has(line.text, text); });
             };
-            // The ring widens for a server that did not exist before.
-            // In two decks, no single layout has room for the clients' cards of every step.
-            const bool ring_stays = !has("add S") && scenario.id != "linearizability";
+            // In these decks, no single layout has room for the clients' cards of every step.
+            const bool is_crowded = scenario.id == "linearizability" ||
+                                    (language == kChinese &&
+                                     (scenario.id == "read-index" || scenario.id == "stale-read"));
+            // The ring widens for a server that did not exist before. The last partition of the
+            // lesson on terms makes two servers change places, so that each side is together.
+            const bool ring_stays =
+                !has("add S") && !is_crowded && scenario.id != "lesson-03-terms";
             // The cards of the disks name servers too, and push the servers aside.
             if (!has(" disks") && !scenario.id.starts_with("lecture-"))
                 CheckNothingMoves(deck, ring_stays, rows_stay);
