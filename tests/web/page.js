@@ -1281,7 +1281,7 @@ testExtended('a released view keeps the commands that it was sent', async () => 
   assert.equal((await run(() => views[0].send('state S2'))).servers[0].up, false);
 });
 
-testExtended('a released view keeps the page and the answers of a lesson', async () => {
+testExtended('a released view keeps its place in a lesson, after an answered question', async () => {
   const {url} = await site({also: speedUpClock, files: {'deck.html': deckOf(['#src=own.raft']), 'own.raft': kOwnLesson}});
   await browser.go(url + 'deck.html');
   await waitForRunning(1);
@@ -1296,7 +1296,7 @@ testExtended('a released view keeps the page and the answers of a lesson', async
   await waitForRunning(1);
   await waitInView('Nobody has timed out.');
   await browser.press('PageDown');
-  await waitInView('1 of 1');
+  await waitInView('You have reached the end.');
 });
 
 testExtended('in the print layout, every view has an image when the page has loaded', async () => {
