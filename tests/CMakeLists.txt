@@ -109,6 +109,7 @@ raftarium_test_program(render render unit LIBRARIES frame_text app)
 raftarium_test_program(app app unit LIBRARIES frame_text app)
 add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen unit LIBRARIES frame_text app)
+raftarium_test_program(released released quick LIBRARIES app)
 raftarium_test_program(lint lint quick LIBRARIES raft_base)
 
 # The levels quick and unit make fewer random runs in the slowest test programs.
