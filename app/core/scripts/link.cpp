@@ -186,11 +186,6 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
         return std::nullopt;
     }
     if (key == "story") {
-        if (escaped.starts_with("1.")) {
-            return Error{
-                _("this link uses an older encoding that is no longer supported; create it again "
-                  "from its script")};
-        }
         if (!AssignIfPresent(UnpackText(escaped), link.embedded_script) ||
             FirstNonTextLine(link.embedded_script) > 0)
             return DamagedLinkError(part);

@@ -86,8 +86,7 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
     for (std::size_t size = 7; size < sent.size(); ++size)
         CHECK_FALSE(core::ParseLink(sent.substr(0, size)).ok());
     CHECK_FALSE(core::ParseLink(std::string(sent).replace(15, 2, "xx")).ok());
-    const auto old = core::ParseLink("#story=1.54.1MmhJUeoy8AjSNy25HacO.960369");
-    CHECK(old.error().english().find("older encoding") != std::string::npos);
+    CHECK_FALSE(core::ParseLink(std::string(sent).replace(7, 1, "3")).ok());
     // The inflated size is bounded, whatever the link claims.
     const std::string largest = core::PackText(std::string(core::kPackedTextMax, 'a'));
     const std::string data = largest.substr(0, largest.rfind('.') + 1);
