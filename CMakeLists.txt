@@ -2,7 +2,7 @@
 # library each; those from app/core on make the library `app` together.
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The oldest macOS that the program runs on")
-project(raftarium VERSION 0.9.0 LANGUAGES C CXX ASM)
+project(raftarium VERSION 1.0.0 LANGUAGES C CXX ASM)
 include(GNUInstallDirs)
 
 option(RAFTARIUM_TESTS "Build the tests (needs doctest; the presets turn this on)" OFF)
