@@ -15,6 +15,7 @@ raftarium_library(app
     storage/background_save.cpp
     storage/export_paths.cpp
     storage/settings_file.cpp
+    storage/stored_progress.cpp
     runs/analyses.cpp
     runs/document.cpp
     runs/document_steps.cpp

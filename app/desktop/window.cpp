@@ -19,6 +19,8 @@
 #include "app/cli/subcommands.h"
 #include "app/core/scripts/scenarios.h"
 #include "app/core/storage/settings_file.h"
+#include "app/core/storage/stored_progress.h"
+#include "app/core/workspace/learning.h"
 #include "app/core/workspace/run_links.h"
 #include "app/core/workspace/start.h"
 #include "app/core/workspace/workspace.h"
@@ -660,6 +662,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!settings.Load(ui)) ui.settings.language = LanguageOfLocale();
     // A second window does not show what the first one does.
     core::StartOptions start = options.start;
+    const bool imports_progress = core::IsProgressFile(start.file);
+    if (imports_progress) start.file.clear();
     start.starts_afresh = start.starts_afresh || (start.file.empty() && !lock.is_first_instance());
     auto workspace = core::StartWorkspace(start, ui, core::AutosaveFolder());
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
@@ -675,6 +679,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (options.start.link) core::ApplyLinkAppearance(*options.start.link, workspace.value(), ui);
     if (options.theme) ui.settings.theme = *options.theme;
     ui.settings.language = options.language.value_or(ui.settings.language);
+    if (imports_progress) core::ImportProgress(options.start.file, workspace.value(), ui);
     const auto window = OpenWindow(options, ui);
     if (!window.ok()) return fail(window.error());
     GLFWwindow* const glfw_window = window.value().get();

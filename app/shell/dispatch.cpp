@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "app/core/scripts/link.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/learning.h"
 #include "app/shell/file_intents.h"
@@ -81,6 +82,8 @@ struct Dispatcher {
     void Open(const views::OpenScenario& open) const {
         if (core::IsLink(open.path)) {
             OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
+        } else if (core::IsProgressFile(open.path)) {
+            core::ImportProgress(open.path, workspace, ui);
         } else {
             workspace.Open(open, ui.progress);
         }

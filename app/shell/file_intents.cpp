@@ -9,6 +9,7 @@
 
 #include "app/core/runs/export_script.h"
 #include "app/core/storage/export_paths.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "render/state/view.h"
@@ -134,6 +135,15 @@ void FileWriter::Handle(const views::SaveScript& save) const {
     workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
                       raft::explain::Tone::kGood});
     ui.Close(views::Dialog::kSave);
+}
+
+void FileWriter::Handle(views::SaveProgress /*intent*/) const {
+    const std::string path = core::UnusedPath("progress", core::ExportFolder(), ".json");
+    const Result<Done> written = WriteFileAtomically(path, core::ProgressText(ui.progress));
+    const raft::LocalizedText message =
+        raft::FormatText(_("Saved as {path}. On another device, add it with Menu > Open file…"),
+                         {{"path", ShownPath(path)}});
+    ui.toast_text = (written.ok() ? message : written.error()).In(ui.settings.language);
 }
 
 void FileWriter::Handle(const views::SaveExport& save) const {

@@ -16,6 +16,7 @@ struct FileWriter {
     bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
 
     void Handle(const views::SaveScript& save) const;
+    void Handle(views::SaveProgress save) const;
     void Handle(const views::SaveExport& save) const;
     void Handle(const views::SaveExportScript& save) const;
     void Handle(const views::PrintSheet& sheet) const;

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cmath>
 
+#include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/learning.h"
 #include "app/core/workspace/start.h"
 #include "app/os/files.h"
@@ -226,15 +227,26 @@ void MainLoop::Flush() {
     settings_.Flush(ui_);
 }
 
+void MainLoop::OpenDroppedFiles() {
+    ui_.dialogs.clear();
+    std::vector<std::string> run_paths;
+    for (const std::string& path : std::exchange(dropped_paths_, {})) {
+        if (core::IsProgressFile(path)) {
+            core::ImportProgress(path, workspace_, ui_);
+        } else {
+            run_paths.push_back(path);
+        }
+    }
+    if (run_paths.empty()) return;
+    workspace_.OpenScreen(views::Screen::kRun);
+    workspace_.OpenDropped(run_paths, ui_.progress);
+}
+
 // Runs a frame without drawing it. `seconds` is ImGui's delta time; 0: use the real clock.
 void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (workspace_.quit_requested()) return;
-    if (!dropped_paths_.empty()) {
-        ui_.dialogs.clear();
-        workspace_.OpenScreen(views::Screen::kRun);
-        workspace_.OpenDropped(std::exchange(dropped_paths_, {}), ui_.progress);
-    }
+    if (!dropped_paths_.empty()) OpenDroppedFiles();
     if (const Surface surface = begin_frame_(); surface.size.x > 0 && surface.size.y > 0) {
         surface_ = surface;
     } else {

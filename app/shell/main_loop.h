@@ -142,6 +142,7 @@ class MainLoop {
     // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
     void Frame(raft::sim::Micros elapsed, float seconds);
     void NoteLastShown();
+    void OpenDroppedFiles();
     // Saves the frame that has just been drawn, and says where.
     void SaveScreenshot(views::PixelSize size);
 

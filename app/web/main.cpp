@@ -16,6 +16,7 @@
 
 #include "app/core/runs/drive.h"
 #include "app/core/scripts/link.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/clicker.h"
 #include "app/core/workspace/run_links.h"
@@ -272,12 +273,24 @@ void UseBrowsersClipboard() {
     platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return web_app->clipboard.c_str(); };
 }
 
+// Merges the values of localStorage, which app/web/page.js has copied to files. Returns false if a
+// later release has written one.
+bool MergeSharedProgress(raft::course::StudentProgress& progress) {
+    bool has_newer_format = false;
+    for (const char* const path : {"/tmp/shared-progress-0.json", "/tmp/shared-progress-1.json"}) {
+        const auto text = app::ReadWholeFile(path);
+        const auto stored = app::Json::parse(text.ok() ? text.value() : "", nullptr, false);
+        progress.Merge(app::core::ProgressIn(stored));
+        has_newer_format = has_newer_format || app::core::HasNewerFormat(stored);
+    }
+    return !has_newer_format;
+}
+
 render::views::UiState WebApp::Remembered() {
     render::views::UiState remembered;
     remembered.is_touch_input = launch.Has("touch");
     const bool has_settings = settings.Load(remembered);
-    if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
-        (void)app::core::MergeProgress(remembered.progress, shared.value());
+    MergeSharedProgress(remembered.progress);
     if (has_settings) return remembered;
     remembered.settings.language = app::LanguageOfLocale();
     if (launch.Has("dark")) remembered.settings.theme = render::ThemeKind::kDark;
@@ -590,14 +603,20 @@ EMSCRIPTEN_KEEPALIVE bool has_new_progress() {
     return web_app->ui.progress.clock != web_app->shared_clock;
 }
 
-// Returns the result of `MergeProgress`. Valid until another string is returned.
-EMSCRIPTEN_KEEPALIVE const char* merge_progress(const char* path) {
-    const auto shared = app::ReadWholeFile(path);
-    web_app->returned_string =
-        app::core::MergeProgress(web_app->ui.progress, shared.ok() ? shared.value() : "");
+// Returns the progress that the tabs are to share, or "" if they share one of a newer format. Valid
+// until another string is returned.
+EMSCRIPTEN_KEEPALIVE const char* merge_progress() {
+    const bool may_write = MergeSharedProgress(web_app->ui.progress);
+    web_app->returned_string = may_write ? app::core::ProgressText(web_app->ui.progress) : "";
     web_app->shared_clock = web_app->ui.progress.clock;
     web_app->loop->Wake();
     return web_app->returned_string.c_str();
+}
+
+// Whether the student has finished any lesson, also one of a lecturer.
+EMSCRIPTEN_KEEPALIVE bool has_finished_lesson() {
+    return std::ranges::any_of(web_app->ui.progress.places,
+                               [](const auto& each) { return each.second.page == 0; });
 }
 
 // The browser denied clipboard access, so remove the "copied" message.

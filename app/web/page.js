@@ -527,8 +527,11 @@ if (keepsHistory && !history.state) history.replaceState({index: 0}, '');
 // It is in localStorage, because a write there is complete before the page can be reloaded. Two
 // tabs may still write at once. Each then hears of the other's write, and merges again.
 
-const kProgressKey = 'raftarium progress';
-const kSharedProgress = '/tmp/shared-progress.json';
+const kProgressKey = 'raftarium course progress';
+// The second key has format 1, and is only read. A tab of that release may still be open, and would
+// replace any other format there.
+const kProgressKeys = [kProgressKey, 'raftarium progress'];
+const kAskedToPersistKey = 'raftarium asked to persist';
 
 // If the browser refuses, the tab still saves its own progress with its files.
 function tryStorage(use) {
@@ -538,16 +541,28 @@ function tryStorage(use) {
     return null;
   }
 }
-const sharedProgress = () => tryStorage(storage => storage.getItem(kProgressKey)) ?? '';
+const storedText = key => tryStorage(storage => storage.getItem(key)) ?? '';
+
+function copySharedProgress(FS) {
+  kProgressKeys.forEach((key, i) => FS.writeFile(`/tmp/shared-progress-${i}.json`, storedText(key)));
+}
+
+// A browser may delete a site's storage when its disk is full, or the site is not used for some
+// weeks. Firefox shows a prompt, so this asks once, when the student has something to lose.
+function askToPersist(storage) {
+  if (storage.getItem(kAskedToPersistKey) || !program._has_finished_lesson()) return;
+  storage.setItem(kAskedToPersistKey, 'yes');
+  navigator.storage?.persist?.().catch(() => {});
+}
 
 function shareProgress() {
-  const shared = sharedProgress();
-  program.FS.writeFile(kSharedProgress, shared);
-  const merged = program.ccall('merge_progress', 'string', ['string'], [kSharedProgress]);
-  if (merged !== shared) tryStorage(storage => storage.setItem(kProgressKey, merged));
+  copySharedProgress(program.FS);
+  const merged = read('merge_progress');
+  if (merged && merged !== storedText(kProgressKey)) tryStorage(storage => storage.setItem(kProgressKey, merged));
+  tryStorage(askToPersist);
   wake();
 }
-window.addEventListener('storage', ({key}) => key === kProgressKey && isRunning && shareProgress());
+window.addEventListener('storage', ({key}) => kProgressKeys.includes(key) && isRunning && shareProgress());
 
 // ---- Persistent storage ----
 
@@ -919,7 +934,7 @@ function prepare({FS, ENV}, script) {
   FS.mkdir(kDownloads);
   FS.chdir(kDownloads);
   if (script) FS.writeFile(kFetched, script);
-  if (sharedProgress()) FS.writeFile(kSharedProgress, sharedProgress());
+  copySharedProgress(FS);
   mirrorFiles(FS);
   const openedScript = tryStorage(() => JSON.parse(sessionStorage.getItem(kOpenedScriptKey)));
   if (openedScript) mirrorFile(...openedScript);
@@ -981,7 +996,7 @@ async function start(nextPart, requestedTranslations) {
   await compiled;
   if (reading) await awaitStore(reading);
   // A returning visitor has all files cached, and may have chosen another language.
-  const known = store?.files.size > 0 || sharedProgress() !== '';
+  const known = store?.files.size > 0 || kProgressKeys.some(storedText);
   translations = requestedTranslations ?? (known ? fetchTranslations() : null);
   const module = await instantiate(await compiled, script);
   installTranslations(module, await translations ?? await catalog);

@@ -68,6 +68,7 @@ enum class Action : std::uint8_t {
     kOpen,
     kRecentWork,
     kSave,
+    kSaveProgress,
     kScreenshot,
     kCopyImage,
     kExport,

@@ -55,9 +55,8 @@ bool IsDone(const View& view, const Scenario& scenario) {
 }
 
 bool IsBegun(const View& view, const Scenario& lesson) {
-    return std::ranges::any_of(view.ui.progress.places, [&](const auto& each) {
-        return each.second.lesson_id == lesson.id && each.second.page > 1;
-    });
+    const auto place = view.ui.progress.PlaceIn(lesson.id);
+    return place.is_in_course && place.page > 1;
 }
 
 FormRow TitleRowOf(const View& view, const Scenario& scenario) {
@@ -392,9 +391,10 @@ struct CourseStep {
 // Returns the unfinished lesson, or else the first that is not done, preferring the core path, or
 // else the lesson that follows the course.
 CourseStep NextCourseStep(const View& view) {
-    const auto place = view.ui.progress.PlaceInCourse();
+    const std::string current_id = view.ui.progress.CurrentLesson();
+    const auto place = view.ui.progress.PlaceIn(current_id);
     const auto& scenarios = view.app_state.scenarios;
-    const auto unfinished_lesson = std::ranges::find(scenarios, place.lesson_id, &Scenario::id);
+    const auto unfinished_lesson = std::ranges::find(scenarios, current_id, &Scenario::id);
     if (unfinished_lesson != scenarios.end() && place.page > 1)
         return {_("Continue the course"), &*unfinished_lesson, place.page};
     const auto first_unfinished = [&](bool core_label) {
@@ -539,6 +539,10 @@ void DescribeHelpAndTools(Form& form) {
             {.title = _("State editor"), .tag = _("type your own logs"), .icon = Icon::kPencil}))
         Perform(view, Action::kStateEditor);
     if (form.Row({.title = _("Open file…"), .icon = Icon::kLog})) Perform(view, Action::kOpen);
+    if (form.Row({.title = _("Save course progress"),
+                  .tag = _("for another device"),
+                  .icon = Icon::kDisk}))
+        Perform(view, Action::kSaveProgress);
     if (view.app_state.open_documentation &&
         form.Row({.title = _("Documentation"), .icon = Icon::kInfo}))
         view.app_state.open_documentation();

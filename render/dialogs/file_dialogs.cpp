@@ -22,11 +22,12 @@ struct FileRow {
 };
 
 struct FolderBrowser {
-    files::path folder = ".";         // Absolute once it has been read.
-    std::string typed_path{};         // Usually only a name.
-    std::string extension = ".raft";  // Of the files to list. If it is empty, none are listed.
-    std::vector<FileRow> rows{};      // Folders first.
-    raft::LocalizedText error{};      // Why the listing failed; empty on success.
+    files::path folder = ".";  // Absolute once it has been read.
+    std::string typed_path{};  // Usually only a name.
+    // Of the files to list. By default: scripts, traces and saved progress.
+    std::vector<std::string> extensions{".raft", ".jsonl", ".json"};
+    std::vector<FileRow> rows{};  // Folders first.
+    raft::LocalizedText error{};  // Why the listing failed; empty on success.
     int frames_in_folder = 0;
 
     [[nodiscard]] std::string path(const View& view) const {
@@ -46,7 +47,7 @@ struct SaveDialog {
 };
 
 FolderBrowser BrowserAt(const files::path& path, const std::string& extension) {
-    return {path.parent_path(), path.filename().string(), extension};
+    return {path.parent_path(), path.filename().string(), {extension}};
 }
 
 void ReadFolder(FolderBrowser& browser) {
@@ -60,7 +61,9 @@ void ReadFolder(FolderBrowser& browser) {
         const std::string name = entry->path().filename().string();
         std::error_code ignored_error;
         const bool is_folder = entry->is_directory(ignored_error);
-        const bool matches = !browser.extension.empty() && name.ends_with(browser.extension);
+        const bool matches = std::ranges::any_of(browser.extensions, [&](const std::string& each) {
+            return !each.empty() && name.ends_with(each);
+        });
         if (!name.starts_with('.') && (is_folder || matches))
             browser.rows.push_back({name, is_folder});
     }
@@ -105,7 +108,7 @@ bool DescribeFolder(Form& form, FolderBrowser& browser) {
 bool EnterTypedFolder(const View& view, FolderBrowser& browser) {
     std::error_code error;
     if (browser.typed_path.empty() || !files::is_directory(browser.path(view), error)) return false;
-    browser = {.folder = browser.path(view), .extension = browser.extension};
+    browser = {.folder = browser.path(view), .extensions = browser.extensions};
     return true;
 }
 
@@ -114,7 +117,7 @@ void DescribeOpenDialog(Form& form) {
     FolderBrowser& browser = view.ViewState<FileDialogs>().open;
     if (form.is_new()) browser = {.folder = browser.folder};
     form.Field({}, browser.typed_path,
-               {.hint = _("Path to a .raft file or a JSON trace"),
+               {.hint = _("Path to a .raft file, a JSON trace or saved progress"),
                 .takes_focus = browser.frames_in_folder == 0 && !view.ui.is_touch_input,
                 .id = "path"});
     if (!DescribeFolder(form, browser) && (browser.typed_path.empty() || !form.Entered())) return;

@@ -678,7 +678,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     std::vector<TopMenuGroup> groups{navigation,
                                      {{kRestart, kUndo, kRedo, kSmallBack, kBranches, kOptions}},
                                      {{kPresent, kCaption, kLegend, kPalette, kHelp, kSettings}},
-                                     {{kRecentWork, kOpen, kSave, kShare}}};
+                                     {{kRecentWork, kOpen, kSave, kSaveProgress, kShare}}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif

@@ -361,6 +361,9 @@ struct SaveScript {
     bool operator==(const SaveScript&) const = default;
 };
 
+// Saves the student's progress as a new file. A toast reports the result.
+struct SaveProgress {};
+
 // Carries out the intent of the open `Confirmation`.
 struct Confirm {};
 
@@ -463,9 +466,9 @@ struct ActOnDemo {
     bool operator==(const ActOnDemo&) const = default;
 };
 
-using AppIntent = std::variant<SaveScript, Confirm, SaveExport, CopyFigure, SaveExportScript,
-                               PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink,
-                               ShowQrCode, OpenState, ActOnDemo>;
+using AppIntent = std::variant<SaveScript, SaveProgress, Confirm, SaveExport, CopyFigure,
+                               SaveExportScript, PrintSheet, CancelExport, ShowExportFolder,
+                               RecordVideo, CopyLink, ShowQrCode, OpenState, ActOnDemo>;
 
 // ---- Any intent ----
 

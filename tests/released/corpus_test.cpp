@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "app/core/storage/settings_file.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/open_script.h"
 #include "app/core/workspace/start.h"
@@ -191,7 +192,7 @@ Json OutcomeOfProgress(const raft::course::StudentProgress& progress, const fs::
         selections.push_back(Json::array({question_hash, selection.choice_mask}));
     return {{"completed", progress.completed_ids},
             {"results", results},
-            {"continues_in", progress.PlaceInCourse().lesson_id},
+            {"continues_in", progress.CurrentLesson()},
             {"places", PlacesOf(progress, release)},
             {"review", {{"day", progress.review.day}, {"questions", progress.review.question_ids}}},
             {"exam",
@@ -241,9 +242,10 @@ Json OutcomeOfProfile(const fs::path& profile) {
 
 // `file` is a value of the browser's localStorage, or a file that a student has saved.
 Json OutcomeOfProgressFile(const fs::path& file) {
-    raft::course::StudentProgress progress;
-    (void)core::MergeProgress(progress, ReadWholeFile(file.string()).value());
-    return OutcomeOfProgress(progress, file.parent_path().parent_path());
+    const Json stored = Json::parse(ReadWholeFile(file.string()).value());
+    // Format 1 has no progress files.
+    CHECK(core::IsProgressFile(file.string()) == stored.is_object());
+    return OutcomeOfProgress(core::ProgressIn(stored), file.parent_path().parent_path());
 }
 
 // ---- The comparison ----

@@ -127,7 +127,7 @@ TEST_CASE("address: the answer to a question that it has skipped is not called t
     const auto choices = tab.workspace.saved_run().narration().judged_answer.choices;
     REQUIRE_FALSE(choices.empty());
     CHECK(std::ranges::none_of(choices, &raft::course::Narration::Choice::was_chosen));
-    CHECK(tab.ui.progress.PlaceInCourse().lesson_id.empty());
+    CHECK(tab.ui.progress.CurrentLesson().empty());
     tab.Open("#lesson-07-log-repair&page=3");
     tab.Do(views::GiveAnswer{2});
     CHECK(tab.workspace.saved_run().narration().judged_answer.choices.at(2).was_chosen);
@@ -137,7 +137,7 @@ TEST_CASE("address: an answer on the page that it names moves the student's plac
     Tab tab;
     tab.Open("#" + kLessonId + "&page=7");
     tab.Do(views::GiveAnswer{0});
-    CHECK(tab.ui.progress.PlaceInCourse().lesson_id == kLessonId);
+    CHECK(tab.ui.progress.CurrentLesson() == kLessonId);
 }
 
 TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too many in its task") {

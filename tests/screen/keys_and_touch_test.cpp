@@ -443,7 +443,7 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.workspace.FinishWork();
         student.Look();
         CHECK(student.now().lesson_number == "4");
-        CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-10-figure-8");
+        CHECK(student.ui.progress.CurrentLesson() == "lesson-10-figure-8");
         student.Use("###return");
         CHECK(student.now().lesson_number == "10");
         CHECK(student.now().page == before.page);

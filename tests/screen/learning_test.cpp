@@ -234,12 +234,12 @@ TEST_CASE("learning: the next exercise keeps the way back to the exam") {
 
 TEST_CASE("learning: a lesson outside the course does not move the student's place") {
     Student student("your-raft");
-    student.ui.progress.MergePlace(1, {1, "lesson-01-leader-election", 3});
+    student.ui.progress.MergePlace("lesson-01-leader-election", {1, true, 3});
     student.Wait(100);
     student.workspace.Apply(views::PageRequest{});
     student.Wait(100);
     REQUIRE(student.now().page > 1);
-    CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-01-leader-election");
+    CHECK(student.ui.progress.CurrentLesson() == "lesson-01-leader-election");
 }
 
 TEST_CASE("learning: an author's scenario says when its text is about another run") {

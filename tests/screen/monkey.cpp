@@ -28,6 +28,7 @@
 
 #include "app/core/runs/run_text.h"
 #include "app/core/scripts/scenarios.h"
+#include "app/core/workspace/learning.h"
 #include "app/core/workspace/open_script.h"
 #include "app/core/workspace/start.h"
 #include "imgui_internal.h"
@@ -384,7 +385,7 @@ void Trial::GoOnAfterClosing() {
     const core::Run& run = *workspace_.open_script().run;
     const bool is_lesson = RecordsAnswers(run.script().kind);
     const std::size_t page = HasAutosave(workspace_.open_script()) ? 0
-                             : is_lesson ? ui_.progress.PlaceIn(TextHashOf(run.script())).page
+                             : is_lesson ? core::PlaceIn(run.script(), ui_.progress).page
                                          : run.narration().page;
     const std::vector<raft::course::SavedAnswer> answers = run.lesson().lesson_runner().answers();
     OpenAgain();

@@ -150,7 +150,7 @@ TEST_CASE(
     student.Click("Seethepicture");  // The last one.
     CHECK(student.workspace.run().narration().text.english().starts_with("The counter stays"));
     student.Press(ImGuiKey_LeftArrow);
-    CHECK(student.ui.progress.PlaceInCourse().lesson_id.empty());
+    CHECK(student.ui.progress.CurrentLesson().empty());
     student.Press(ImGuiKey_Escape);
     CHECK(student.workspace.place().screen == views::Screen::kTakeaways);
 }

@@ -168,6 +168,12 @@ const stored = () => run(() => new Promise(resolve => {
 }));
 const waitUntilStored = text => until(`"${text}" to be stored`, async () => (await stored()).includes(text));
 
+// Runs in the page.
+function sharedProgress() {
+  shareProgress();
+  return JSON.parse(localStorage.getItem(kProgressKey)).progress;
+}
+
 async function command(line) {
   assert.ok(JSON.parse(await ask(line)).ok, line);
   await run(() => wake());
@@ -338,12 +344,9 @@ testAll('every lesson can be finished by roles and names, and its tasks by named
     await run(link => { call('open_link', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
     const result = await run(finishLesson, solutions).catch(error => error.message);
     // Only a task that the student has solved is saved with its commands.
-    const [, , , places] = JSON.parse(await run(() => {
-      shareProgress();
-      return localStorage.getItem('raftarium progress');
-    }));
-    const solved = places.find(row => row[2] === file.slice(0, -5) || (file.startsWith('your') && !row[2]))[4]
-        .filter(answer => answer[2].length > 0);
+    const {places} = await run(sharedProgress);
+    const solved = places.find(({lesson}) => lesson === file.slice(0, -5)).answers
+        .filter(answer => answer.commands.length > 0);
     if (solved.length !== solutions.length || result !== '')
       failures.push(`${file}: ${result}; ${solved.length} tasks solved`);
   }
@@ -916,6 +919,110 @@ testAll('a lesson resumes after a reload, at its page', async () => {
   }
 });
 
+testAll("a lesson resumes at its page after its author's edit, or at its last page", async () => {
+  const textOf = (word, ...pages) => `# lesson: X\ncluster 3\n${pages.map(n => `say "${word} ${n}."\n`).join('')}`;
+  const files = {'own.raft': textOf('Page', 1, 2, 3, 4)};
+  const {url} = await visit('#src=own.raft', {still: true, files, headers: {'Cache-Control': 'no-store'}});
+  await at('Page 1.', 'PageDown');
+  await at('Page 2.', 'PageDown');
+  await at('Page 3.');
+  files['own.raft'] = textOf('Reworded', 1, 2, 3, 4);
+  await browser.go(`${url}?again#src=own.raft`);
+  await at('Reworded 3.');
+  await waitInPage('the address', () => location.hash.endsWith('&page=3'));
+  files['own.raft'] = textOf('Shorter', 1, 2);
+  await reload();
+  await at('Shorter 2.');
+});
+
+// Returns the address of a site whose storage has the files and the items, by their paths and keys.
+async function siteWithStorage(files, items) {
+  const {url} = await site({still: true, files: {'other.html': '<title>Other</title>'}});
+  await browser.go(`${url}other.html`);
+  await run((texts, values) => new Promise(resolve => {
+    for (const [key, value] of Object.entries(values)) localStorage.setItem(key, value);
+    const request = indexedDB.open('raftarium');
+    request.onupgradeneeded = () => {
+      const store = request.result.createObjectStore('files');
+      for (const [path, text] of Object.entries(texts)) store.put(new TextEncoder().encode(text), path);
+    };
+    request.onsuccess = () => resolve(request.result.close());
+  }), files, items);
+  return url;
+}
+
+for (const [release, key] of [['8290b5bb', 'raftarium progress'], ['1.0.0', 'raftarium course progress']]) {
+  testAll(`the storage of release ${release} keeps its lessons, place, exam and runs`, async () => {
+    const text = path => readFileSync(`tests/released/${release}/${path}`, 'utf8');
+    const runs = readdirSync(`tests/released/${release}/browser/runs`);
+    const files = Object.fromEntries(
+        runs.map(file => [`/home/user/.local/state/raftarium/runs/${file}`, text(`browser/runs/${file}`)]));
+    // Without its progress, so that this has to come from localStorage.
+    files['/home/user/.config/raftarium/settings.json'] =
+        JSON.stringify({...JSON.parse(text('browser/settings.json')), progress: undefined});
+    const url = await siteWithStorage(files, {[key]: text('progress/local-storage.json')});
+    for (const again of ['?first', '?second']) {
+      await browser.go(url + again);
+      await waitForText('Up next: 3. Terms');
+      assert.match(await pageText(), /Why consensus is needed\s+done/);
+      if (again === '?first') assert.match(await ask('branches'), /branch-2/);
+      await click('mouse', 'Continue the course');
+      await waitInPage('the page', () => location.hash === '#lesson-03-terms&page=7');
+      await browser.go(`${url + again}-exam#open=exam`);
+      await waitForText('Question 4 of');
+    }
+    assert.equal((await run(sharedProgress)).review.questions.length, 5);
+  });
+}
+
+testAll('progress of a newer format is not overwritten, and the student is told', async () => {
+  const newer = '{"format": 3, "progress": {"unknown": "kept"}}';
+  const url = await siteWithStorage({'/home/user/.config/raftarium/settings.json': newer},
+                                    {'raftarium course progress': newer});
+  await browser.go(url + kLesson);
+  await waitForStart();
+  await waitForText('A newer version of Raftarium');
+  await press('PageDown', 'PageDown');
+  await waitInPage('a change of the progress', () => !location.hash.endsWith('consensus') && hasLayout('lesson'));
+  await waitForText('Not saved');
+  await reload();
+  assert.equal(await run(() => localStorage.getItem(kProgressKey)), newer);
+  assert.equal(await stored(), newer);
+});
+
+testAll('a finished lesson asks once for persistent storage, and a file carries it to another browser', async () => {
+  const files = {'own.raft': kOwnLesson};
+  await visit('#src=own.raft', {still: true, files, also: () => {
+    const persist = async () => { sessionStorage.requests = Number(sessionStorage.requests ?? 0) + 1; };
+    Object.defineProperty(navigator, 'storage', {value: {persist}});
+  }});
+  await at('Has an election begun?', '2');
+  await at('Nobody has timed out.');
+  assert.equal(await run(() => sessionStorage.getItem('requests')), null);
+  await press('PageDown');
+  await at('You have reached the end.');
+  await waitInPage('the request', () => sessionStorage.requests);
+  await browser.go(await run(link => `${location.origin}/?again${link}&page=end`, kLesson));
+  await waitForStart();
+  await press('PageUp');
+  await until('the lesson to be finished', async () => {
+    await press('PageDown');
+    return (await run(sharedProgress)).completed.length > 0;
+  });
+  assert.equal(await run(() => sessionStorage.requests), '1');
+
+  await run(() => { window.download = async (file, blob) => { window.saved = [file, await blob.text()]; }; });
+  await palette('save course progress');
+  const saved = await waitInPage('the download', () => window.saved);
+  await visit('', {still: true});
+  await waitForText('Start the course');
+  await run((file, text) => openFiles([new File([text], file)]), ...saved);
+  await waitForText(`The progress in ${saved[0]} was added`);
+  await reload();
+  await waitForText('Continue the course');
+  assert.match(await pageText(), /Why consensus is needed\s+done/);
+});
+
 testAll('Back closes a dialog, then goes back page by page to the start page, then leaves', async () => {
   const signal = loadSignal();
   const {url} = await site({files: signal.files, also: speedUpClock});
@@ -1024,10 +1131,7 @@ if (name === 'chromium') {
   });
 
   // Returns the id of each answered exercise, and whether the answer was right.
-  const savedResults = () => {
-    shareProgress();
-    return JSON.parse(localStorage.getItem('raftarium progress'))[1].map(row => row.slice(2));
-  };
+  const savedResults = async () => (await run(sharedProgress)).results.map(({id, correct}) => [id, correct]);
 
   // Runs in the page. Takes one step in a lesson or a review, with `fraction` from 0 to 1. If that was an
   // answer, returns its question and whether it was right.
@@ -1074,7 +1178,7 @@ if (name === 'chromium') {
     if (!isLesson) {
       // All questions on these lessons are answered with buttons.
       await run(ids => {
-        localStorage.setItem('raftarium progress', JSON.stringify([1, [], ids]));
+        localStorage.setItem(kProgressKey, JSON.stringify({format: 2, progress: {clock: 1, completed: ids}}));
         shareProgress();
       }, ['lesson-07-log-repair', 'lesson-18-leases', 'lesson-21-single-server-changes']);
       await waitForText('Review: 5 questions');
@@ -1119,7 +1223,7 @@ if (name === 'chromium') {
     assert.ok(firstAttempts.size >= (isLesson ? 1 : 3) && tabs.length === 3, steps.join(', '));
     for (const tab of tabs.reverse()) {
       await switchTo(tab);
-      if (!isLesson) assert.deepEqual(new Map(await run(savedResults)), firstAttempts);
+      if (!isLesson) assert.deepEqual(new Map(await savedResults()), firstAttempts);
       if (tab !== tabs.at(-1)) await closeWindow();
     }
   };
@@ -1141,7 +1245,7 @@ if (name === 'chromium') {
     for (let i = 1; i < count; ++i) await operate('###next');
     await operate('###submit');
     await waitForText('Your score');
-    assert.equal((await run(savedResults)).length, 2);
+    assert.equal((await savedResults()).length, 2);
   });
 
   testAll('the rules are printed on one page', async () => {

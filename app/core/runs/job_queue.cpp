@@ -296,8 +296,20 @@ bool JobQueue::SeekPageSlice(std::size_t page) {
     if (narration.state == State::kEnded || narration.state == State::kInactive) return true;
     const bool reached = narration.page >= page && narration.state != State::kAnimating;
     if (!reached) PrependAction([this] { lesson_.NextPage(); });
-    if (narration.state == State::kTask) PrependCommands(lesson_.lesson_runner().SavedSolution());
+    if (narration.state == State::kTask) PrependSavedSolution();
     return reached;
+}
+
+void JobQueue::PrependSavedSolution() {
+    const std::vector<std::string> lines = lesson_.lesson_runner().SavedSolution();
+    if (lines.empty()) return;
+    // The lesson may have been edited since, so that these commands no longer solve its task.
+    PrependAction([this] {
+        if (lesson_.narration().state != raft::course::Narration::State::kTaskDone)
+            lesson_.TurnPage({views::PageRequest::Kind::kRetry});
+        document_.SetNotice({});
+    });
+    PrependCommands(lines);
 }
 
 void JobQueue::PrependCommands(const std::vector<std::string>& lines) {

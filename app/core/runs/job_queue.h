@@ -84,6 +84,8 @@ class JobQueue : public raft::Job {
     [[nodiscard]] bool has_work() const override;
     void RunSlice(std::int64_t events) override;
     void PrependCommands(const std::vector<std::string>& lines);
+    // Repeats the student's solution of the open task. If that fails, the task begins again.
+    void PrependSavedSolution();
     [[nodiscard]] bool over_event_limit() const;
 
     Document& document_;

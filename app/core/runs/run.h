@@ -1,6 +1,7 @@
 // `Run`: one script in progress, with its document, its pages and its pending work.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -51,6 +52,11 @@ class Run {
     [[nodiscard]] const raft::sim::History& history() const { return document_.history(); }
     [[nodiscard]] const LoadedScript& script() const { return document_.script(); }
     [[nodiscard]] raft::course::Narration narration() const { return lesson_.narration(); }
+
+    // Returns `page` or, if the script has since become shorter, its last page.
+    [[nodiscard]] std::size_t ExistingPage(std::size_t page) const {
+        return std::min(page, narration().page_count);
+    }
 
     // ---- Time ----
 

@@ -18,20 +18,6 @@ namespace {
 
 namespace json_trace = raft::json_trace;
 
-// Strips a byte order mark and converts UTF-16 to UTF-8. Windows editors write both.
-std::string DecodeByBom(std::string bytes) {
-    if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
-    const bool is_little_endian = bytes.starts_with("\xFF\xFE");
-    if (!is_little_endian && !bytes.starts_with("\xFE\xFF")) return bytes;
-    std::u16string units;
-    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
-        const auto low = static_cast<unsigned char>(bytes[at + (is_little_endian ? 0 : 1)]);
-        const auto high = static_cast<unsigned char>(bytes[at + (is_little_endian ? 1 : 0)]);
-        units += static_cast<char16_t>(high * 256 + low);
-    }
-    return raft::Utf16ToUtf8(std::move(units));
-}
-
 // Returns the name by which lines of `path` are cited: without the folder that all `paths` share.
 std::string CitedName(const std::string& path, const std::vector<std::string>& paths) {
     constexpr std::size_t kNameBytesMax = 200;
@@ -85,6 +71,19 @@ Result<Input> TraceInput(json_trace::Trace trace) {
 }
 
 }  // namespace
+
+std::string DecodeByBom(std::string bytes) {
+    if (bytes.starts_with("\xEF\xBB\xBF")) return bytes.substr(3);
+    const bool is_little_endian = bytes.starts_with("\xFF\xFE");
+    if (!is_little_endian && !bytes.starts_with("\xFE\xFF")) return bytes;
+    std::u16string units;
+    for (std::size_t at = 2; at + 1 < bytes.size(); at += 2) {
+        const auto low = static_cast<unsigned char>(bytes[at + (is_little_endian ? 0 : 1)]);
+        const auto high = static_cast<unsigned char>(bytes[at + (is_little_endian ? 1 : 0)]);
+        units += static_cast<char16_t>(high * 256 + low);
+    }
+    return raft::Utf16ToUtf8(std::move(units));
+}
 
 Result<Input> ReadInput(const std::vector<std::string>& paths) {
     json_trace::TraceReader reader;

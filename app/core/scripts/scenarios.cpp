@@ -67,10 +67,6 @@ bool HasSlideTitles(const raft::sim::Script& script) {
                                &raft::sim::Script::Line::command);
 }
 
-std::uint64_t TextHashOf(const LoadedScript& script) {
-    return raft::Fnv1a(script.source_text);
-}
-
 LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup) {
     LoadedScript sandbox{.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
     for (const raft::sim::Command& command : setup)

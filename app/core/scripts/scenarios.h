@@ -57,8 +57,6 @@ struct LoadedScript {
 
 // Returns whether the script has a `slide` line.
 [[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
-// Returns the hash by which the student's progress refers to a lesson.
-[[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);
 // Returns the script of a sandbox that begins with the commands `setup`.
 [[nodiscard]] LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup = {});
 

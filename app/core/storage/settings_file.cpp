@@ -1,4 +1,4 @@
-// Converts the settings and the progress to and from JSON, validating each value.
+// Converts the settings to and from JSON, validating each value.
 // Unknown keys are ignored.
 #include "app/core/storage/settings_file.h"
 
@@ -12,6 +12,7 @@
 
 #include "app/core/scripts/json.h"
 #include "app/core/storage/export_paths.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
@@ -21,6 +22,7 @@ namespace app::core {
 
 namespace {
 
+using raft::course::StudentProgress;
 using views::Settings;
 using views::UiState;
 
@@ -90,97 +92,11 @@ void ForLengths(AnySettings& settings, Visit visit) {
     visit("window-height", settings.window_size.y);
 }
 
-// ---- The progress ----
-
-using raft::course::StudentProgress;
-
-Json JsonOfProgress(const StudentProgress& progress) {
-    Json results = Json::array();
-    for (const auto& [time, day, scenario_id, is_correct] : progress.results)
-        results.push_back(Json::array({time, day, scenario_id, is_correct}));
-    Json places = Json::array();
-    for (const auto& [text_hash, place] : progress.places) {
-        Json answers = Json::array();
-        for (const auto& [line_index, choice_index, commands] : place.answers)
-            answers.push_back(Json::array({line_index, choice_index, commands}));
-        places.push_back(
-            Json::array({text_hash, place.time, place.lesson_id, place.page, answers}));
-    }
-    const auto& [review_time, review_day, question_ids] = progress.review;
-    const auto& [exam_time, seed, selections, score, lesson_numbers] = progress.exam;
-    Json selection_rows = Json::array();
-    for (const auto& [question_hash, selection] : selections)
-        selection_rows.push_back(
-            Json::array({question_hash, selection.time, selection.choice_mask}));
-    return Json::array({progress.clock, results, progress.completed_ids, places,
-                        Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json(),
-                                     lesson_numbers}),
-                        Json::array({review_time, review_day, question_ids})});
-}
-
-// Reads the elements of an array that `JsonOfProgress` has written. One that is missing or has
-// another type is 0 or empty.
-struct ProgressRow {
-    const Json& row;
-
-    [[nodiscard]] const Json& At(std::size_t i) const {
-        static const Json missing;
-        return row.is_array() && i < row.size() ? row[i] : missing;
-    }
-    [[nodiscard]] std::uint64_t Number(std::size_t i) const {
-        return At(i).is_number_unsigned() ? At(i).get<std::uint64_t>() : 0;
-    }
-    [[nodiscard]] raft::course::Day Day(std::size_t i) const {
-        return static_cast<raft::course::Day>(Number(i));
-    }
-    [[nodiscard]] std::optional<std::size_t> Count(std::size_t i) const {
-        return At(i).is_number_unsigned() ? std::optional(At(i).get<std::size_t>()) : std::nullopt;
-    }
-    [[nodiscard]] std::string Text(std::size_t i) const {
-        return At(i).is_string() ? At(i).get<std::string>() : "";
-    }
-    [[nodiscard]] std::vector<std::string> Words(std::size_t i) const {
-        return WordList(At(i)).value_or(std::vector<std::string>());
-    }
-};
-
-StudentProgress ProgressFrom(const Json& json) {
-    const ProgressRow all{json};
-    const ProgressRow exam{all.At(4)};
-    const ProgressRow review{all.At(5)};
-    StudentProgress progress{.review = {review.Number(0), review.Day(1), review.Words(2)},
-                             .exam = {.time = exam.Number(0),
-                                      .seed = exam.Number(1),
-                                      .score = exam.Count(3),
-                                      .lesson_numbers = exam.Words(4)},
-                             .clock = all.Number(0)};
-    for (const Json& result : all.At(1)) {
-        const ProgressRow row{result};
-        progress.results.insert({row.Number(0), row.Day(1), row.Text(2), row.At(3) == true});
-    }
-    for (std::string& id : all.Words(2)) progress.completed_ids.insert(std::move(id));
-    for (const Json& place : all.At(3)) {
-        const ProgressRow row{place};
-        StudentProgress::Place left_at{row.Number(1), row.Text(2), row.Count(3).value_or(0)};
-        for (const Json& saved : row.At(4)) {
-            const ProgressRow answer{saved};
-            left_at.answers.push_back(
-                {answer.Count(0).value_or(0), answer.Count(1).value_or(0), answer.Words(2)});
-        }
-        progress.MergePlace(row.Number(0), left_at);
-    }
-    for (const Json& selection : exam.At(2)) {
-        const ProgressRow row{selection};
-        progress.exam.selections[row.Number(0)] = {row.Number(1), row.Number(2)};
-    }
-    return progress;
-}
-
 // ---- The file ----
 
 Json JsonOfSettings(const Settings& settings) {
     Json json = Json::object();
-    json["format"] = 1;  // Lets a later release recognize and convert this layout.
+    json["format"] = kStorageFormat;
     json["theme"] = render::NameOf(settings.theme);
     json["language"] = raft::CodeOf(settings.language);
     json["size"] = settings.user_ui_scale;
@@ -223,6 +139,10 @@ std::optional<std::string> ReadSettings(const std::string& path) {
     return text.value();
 }
 
+constexpr raft::MsgId kNewerFormat =
+    _("A newer version of Raftarium has saved your progress. Use that version, since this one "
+      "can neither read nor save it.");
+
 // Gives the file at `path` an unused name. Logs and returns a message, if there is such a file.
 // Fails if the file is still in place.
 Result<raft::LocalizedText> SetAsideDamagedSettings(const std::string& path) {
@@ -251,11 +171,6 @@ std::string SettingsPath() {
 
 std::string SettingsText(const UiState& ui) {
     return TextOfSettings(JsonOfSettings(ui.settings), ui.progress);
-}
-
-std::string MergeProgress(StudentProgress& progress, const std::string& text) {
-    progress.Merge(ProgressFrom(Json::parse(text, nullptr, false)));
-    return ToJsonLine(JsonOfProgress(progress));
 }
 
 std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
@@ -292,7 +207,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     load_setting("figure-format", text_of, ui.settings.figure_extension);
     load_setting("clip-format", text_of, ui.settings.clip_extension);
     load_setting("slide-monitor", text_of, ui.settings.slide_monitor_name);
-    if (settings.contains("progress")) ui.progress.Merge(ProgressFrom(settings["progress"]));
+    ui.progress.Merge(ProgressIn(settings));
     return warnings;
 }
 
@@ -307,6 +222,7 @@ bool SettingsFile::Load(UiState& ui) {
     const std::optional<std::string> text = ReadSettings(path_);
     if (text) {
         for (const std::string& warning : ApplySettings(*text, ui)) LogWarning(warning);
+        if (HasNewerFormat(Json::parse(*text, nullptr, false))) notice_ = kNewerFormat;
     } else {
         const auto notice = SetAsideDamagedSettings(path_);
         notice_ = notice.ok() ? notice.value() : notice.error();
@@ -363,6 +279,7 @@ void SettingsFile::Begin(const UiState& ui) {
             if (!notice.ok()) return Error{notice.error()};
             notice_ = notice.value();
         }
+        if (text && HasNewerFormat(Json::parse(*text, nullptr, false))) return Error{kNewerFormat};
         UiState saved{.progress = progress};
         (void)ApplySettings(text.value_or(own), saved);
         Json merged = WithChanges(JsonOfSettings(saved.settings), Json::parse(base, nullptr, false),

@@ -2,7 +2,8 @@
 //
 // They are a JSON object in raftarium/settings.json in the user's configuration directory
 // (`UserFolder::kSettings`), which is replaced atomically. A missing or invalid value
-// keeps its default. A file that is not a JSON object is renamed rather than overwritten.
+// keeps its default. A file that is not a JSON object is renamed rather than overwritten, and one
+// with a newer format is left alone (see app/core/storage/stored_progress.h).
 // All windows share the file. Each writes only the settings that it has changed.
 #pragma once
 
@@ -27,10 +28,6 @@ namespace views = render::views;
 // Parses `text` into the settings of `ui`, and merges its progress. Returns one message per
 // invalid value.
 [[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, views::UiState& ui);
-// Merges `text`, an earlier result of this function, into `progress`, and returns that as text.
-// Equal progress gives equal text. Invalid parts are ignored.
-[[nodiscard]] std::string MergeProgress(raft::course::StudentProgress& progress,
-                                        const std::string& text);
 
 // Autosaves the settings to one file in the background. With an empty path, nothing is saved.
 class SettingsFile {
@@ -45,7 +42,8 @@ class SettingsFile {
     // Merges the progress that other windows have saved into `ui`. Call it before handling input,
     // so that a new answer counts as later than theirs. Returns whether the progress has changed.
     bool FollowOtherWindows(views::UiState& ui);
-    // Returns, once, where a damaged file has been put. Otherwise empty.
+    // Returns, once, where a damaged file has been put, or that the file has a newer format.
+    // Otherwise empty.
     [[nodiscard]] raft::LocalizedText TakeNotice();
     // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
     void SaveIfDue(const views::UiState& ui, raft::sim::Micros elapsed);

@@ -7,8 +7,12 @@
 #include <ctime>
 #include <string>
 
+#include "app/core/scripts/link.h"
+#include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/clicker.h"
+#include "app/os/files.h"
 #include "app/os/system.h"
+#include "raft/base/text.h"
 #include "raft/course/practice/practice.h"
 #include "raft/course/practice/review.h"
 
@@ -23,7 +27,41 @@ struct NotedPage {
     bool was_attempted = false;
 };
 
+std::string NameByText(const LoadedScript& lesson) {
+    return raft::course::NameOfUnnamedLesson(raft::Fnv1a(lesson.source_text));
+}
+
+// Returns the key of the lesson's place: its path, id or URL. A link that contains the lesson
+// changes with each edit, so the title stands for it.
+std::string NameOfLesson(const LoadedScript& lesson) {
+    if (!lesson.file_path.empty()) return lesson.file_path;
+    if (!lesson.path_or_id.starts_with(kStoryPrefix)) return lesson.path_or_id;
+    const std::string title = ReadScenario("", lesson.source_text).title.english();
+    return title.empty() ? NameByText(lesson) : "title " + title;
+}
+
 }  // namespace
+
+raft::course::StudentProgress::Place PlaceIn(const LoadedScript& lesson,
+                                             const raft::course::StudentProgress& progress) {
+    const std::string name = NameOfLesson(lesson);
+    // Format 1 has stored only the hash of a lecturer's lesson.
+    return progress.PlaceIn(progress.places.contains(name) ? name : NameByText(lesson));
+}
+
+void ImportProgress(const std::string& path, Workspace& workspace, views::UiState& ui) {
+    const auto progress = ReadProgressFile(path);
+    raft::LocalizedText message;
+    if (progress.ok()) {
+        ui.progress.Import(progress.value());
+        workspace.OpenScreen(views::Screen::kStart);
+        message = raft::FormatText(_("The progress in {path} was added to yours."),
+                                   {{"path", ShownPath(path)}});
+    } else {
+        message = progress.error();
+    }
+    ui.toast_text = message.In(ui.settings.language);
+}
 
 void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     const Run& run = workspace.saved_run();
@@ -57,8 +95,9 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
                               (origin == nullptr || !RecordsAnswers(origin->script().kind));
     if (is_builtin && lesson_runner.ended()) progress.FinishLesson(id, ui.today);
-    progress.MergePlace(TextHashOf(script), {progress.Tick(), is_in_course ? id : "",
-                                             lesson_runner.ended() ? 0 : now.number, now.answers});
+    progress.MergePlace(
+        NameOfLesson(script),
+        {progress.Tick(), is_in_course, lesson_runner.ended() ? 0 : now.number, now.answers});
 }
 
 void NoteJump(views::UiState& ui) {

@@ -8,6 +8,14 @@ namespace app::core {
 
 [[nodiscard]] raft::course::Day Today();
 
+// Returns where the student has left `lesson`, or an earlier version of it. Its page is 0 if they
+// have finished it or never opened it, and may be beyond the last page.
+[[nodiscard]] raft::course::StudentProgress::Place PlaceIn(
+    const LoadedScript& lesson, const raft::course::StudentProgress& progress);
+// Adds the contents of a progress file to `UiState::progress`, and shows the start page. A toast
+// reports the result.
+void ImportProgress(const std::string& path, Workspace& workspace, views::UiState& ui);
+
 // Adds to `UiState::progress` the answers given and the pages turned since the last call.
 void NoteProgress(const Workspace& workspace, views::UiState& ui);
 // Tells `NoteProgress` that an address, and not the student, has just turned the page.

@@ -11,6 +11,7 @@
 #include "app/core/scripts/json.h"
 #include "app/core/scripts/packed_text.h"
 #include "app/core/scripts/parse_values.h"
+#include "app/core/workspace/learning.h"
 #include "app/core/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/commands/history_commands.h"
@@ -201,12 +202,15 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
     Opening opening{{std::make_unique<Run>(Document({}, nullptr), stops_at_page)}, placement};
     Run& run = *opening.next.run;
-    const auto left_at = progress.PlaceIn(TextHashOf(script));
+    const auto left_at = PlaceIn(script, progress);
     run.Begin(std::move(script));
     run.lesson().lesson_runner().SetAnswers(left_at.answers);
     prepare(run.jobs());
     if (stops_at_page && link.page == 0 && left_at.page > 1) {
-        run.jobs().ResumeAt(left_at.page);
+        run.jobs().ResumeAt(run.ExistingPage(left_at.page));
+    } else if (link.page > 0 && link.page != kLinkLastPage && RecordsAnswers(run.script().kind)) {
+        // A reload or a bookmark leads here, and must not show an unfinished lesson as finished.
+        run.jobs().SeekPage(run.ExistingPage(link.page));
     } else if (stops_at_page) {
         run.jobs().SeekPage(std::max<std::size_t>(link.page, 1));
     }

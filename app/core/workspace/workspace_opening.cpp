@@ -6,6 +6,7 @@
 
 #include "app/core/scripts/input_files.h"
 #include "app/core/scripts/link.h"
+#include "app/core/workspace/learning.h"
 #include "app/core/workspace/open_script.h"
 #include "app/core/workspace/workspace.h"
 #include "app/os/files.h"
@@ -93,9 +94,9 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     const LoadedScript& script = next.run->script();
     if (!RecordsAnswers(script.kind)) {
         if (page > 0) next.run->jobs().ResumeAt(page);
-    } else if (const auto left_at = progress.PlaceIn(TextHashOf(script)); left_at.page > 1) {
+    } else if (const auto left_at = PlaceIn(script, progress); left_at.page > 1) {
         next.run->lesson().lesson_runner().SetAnswers(left_at.answers);
-        next.run->jobs().ResumeAt(left_at.page);
+        next.run->jobs().ResumeAt(next.run->ExistingPage(left_at.page));
     }
     Load(std::move(next), placement);
 }
@@ -162,7 +163,7 @@ static std::size_t SamePageIn(const Run& next, const Run& old) {
     if (!lesson_runner.active() || lesson_runner.ended())
         return raft::course::LessonRunner(old.script().script).active() ? kLinkLastPage : 0;
     // Beyond its last page, a lecture would no longer be presented.
-    return std::min(old.narration().page, next.narration().page_count);
+    return next.ExistingPage(old.narration().page);
 }
 
 void Workspace::ReloadFile() {

@@ -37,9 +37,8 @@ struct StudentProgress {
     // The page of a lesson that the student has turned to last.
     struct Place {
         std::uint64_t time = 0;
-        // The id of a lesson of the course. Empty for any other, and for one that the student has
-        // only looked up.
-        std::string lesson_id{};
+        // It is a lesson of the course, and the student has not only looked it up.
+        bool is_in_course = false;
         std::size_t page = 0;  // From 1; 0 if the lesson was finished.
         std::vector<SavedAnswer> answers{};
 
@@ -71,8 +70,9 @@ struct StudentProgress {
 
     std::set<Result> results{};             // Beyond `kResultsMax`, the oldest are dropped.
     std::set<std::string> completed_ids{};  // Of finished lessons and opened scenarios.
-    // Keyed by `Fnv1a` of the lesson's script. Beyond `kPlacesMax`, the oldest are dropped.
-    std::map<std::uint64_t, Place> places{};
+    // Keyed by the lesson's name, which an edit of the lesson does not change. That of a built-in
+    // lesson is its id. Beyond `kPlacesMax`, the oldest are dropped.
+    std::map<std::string, Place> places{};
     Review review{};
     Exam exam{};
     std::uint64_t clock = 0;  // At least every `time` above.
@@ -82,16 +82,24 @@ struct StudentProgress {
     // These two add a result, unless the lesson is finished or the exercise answered already.
     void FinishLesson(const std::string& lesson_id, Day today);
     void RecordAnswer(const std::string& exercise_id, bool is_correct, Day today);
+    void MergeResult(const Result& result);
     // Stores `place`, unless the lesson already has a more recent one.
-    void MergePlace(std::uint64_t text_hash, const Place& place);
+    void MergePlace(const std::string& lesson, const Place& place);
     void Merge(const StudentProgress& other);
+    // Adds the progress from another device, whose times cannot be compared with these. It takes
+    // the finished lessons and the results, and whatever else is further on than here.
+    void Import(const StudentProgress& other);
 
-    // Returns the latest place that has a `lesson_id`, where the course continues.
-    [[nodiscard]] Place PlaceInCourse() const;
-    // Returns where the lesson with this hash was left. Its page is 0 if it was never opened.
-    [[nodiscard]] Place PlaceIn(std::uint64_t text_hash) const;
+    // Returns the lesson with the latest place in the course, which continues there; "" if none.
+    [[nodiscard]] std::string CurrentLesson() const;
+    // Returns where `lesson` was left. Its page is 0 if it was never opened.
+    [[nodiscard]] Place PlaceIn(const std::string& lesson) const;
     // Returns null if there is none, as for an exercise that has not been answered.
     [[nodiscard]] const Result* ResultOf(std::string_view scenario_id) const;
 };
+
+// Returns the key in `StudentProgress::places` of a lesson that is known only by `Fnv1a` of its
+// script.
+[[nodiscard]] std::string NameOfUnnamedLesson(std::uint64_t text_hash);
 
 }  // namespace raft::course

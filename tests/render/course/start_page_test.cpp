@@ -60,7 +60,7 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.Open(Screen::kStart);
     start.Frame();
     CHECK(start.ShowsText("Up next: 2. A split vote"));
-    start.ui.progress.MergePlace(7, {1, "second", 4});
+    start.ui.progress.MergePlace("second", {1, true, 4});
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     start.app_state.script_path_or_id = "second";
     start.app_state.narration.page = 4;
@@ -132,7 +132,7 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
 TEST_CASE("start page: a lesson that was left is begun") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("Begun"));
-    start.ui.progress.MergePlace(7, {1, "second", 4});
+    start.ui.progress.MergePlace("second", {1, true, 4});
     start.Frame();
     CHECK(start.ShowsText("Begun"));
 }

@@ -11,6 +11,7 @@
 #include <set>
 #include <span>
 
+#include "app/core/storage/stored_progress.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "render/state/view_kinds.h"
@@ -41,9 +42,9 @@ UiState Unusual() {
     progress.FinishLesson("lesson-01", 20'000);
     progress.RecordAnswer("practice:who-can-win:7:2", false, 20'001);
     progress.review = {progress.Tick(), 20'001, {"practice:who-can-win:7:2"}};
-    progress.MergePlace(~0ULL, {progress.Tick(), "lesson-01", 4, {{7, 1}, {9, 0, {"crash S1"}}}});
-    progress.MergePlace(1, {progress.Tick(), "", 2});
-    progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0, {"7"}};
+    progress.MergePlace("lesson-01", {progress.Tick(), true, 4, {{7, 1}, {9, 0, {"crash S1"}}}});
+    progress.MergePlace("https://example.org/作业.raft", {progress.Tick(), false, 2});
+    progress.exam = {progress.Tick(), 99, {{~0ULL, {progress.Tick(), 6}}}, 0, {"7"}};
     return ui;
 }
 
@@ -126,16 +127,18 @@ TEST_CASE("settings file: two windows keep each other's answers") {
 TEST_CASE("settings: copies of the progress converge in any order, and keep all results") {
     using raft::course::StudentProgress;
     raft::Rng random(1);
-    const auto text_of = [](StudentProgress progress) { return core::MergeProgress(progress, ""); };
+    const auto merge_as_text = [](StudentProgress& progress, const StudentProgress& other) {
+        progress.Merge(core::ProgressIn(Json::parse(core::ProgressText(other))));
+    };
     for (int round = 0; round < 200; ++round) {
         std::array<StudentProgress, 3> tabs;
         std::set<StudentProgress::Result> results;
-        std::map<std::uint64_t, StudentProgress::Place> latest_places;
+        std::map<std::string, StudentProgress::Place> latest_places;
         for (int step = 0; step < 30; ++step) {
             StudentProgress& tab = tabs.at(random.Below(3));
             const std::uint64_t item = random.Below(6);
             if (random.OneIn(3)) {
-                (void)core::MergeProgress(tab, text_of(tabs.at(random.Below(3))));
+                merge_as_text(tab, tabs.at(random.Below(3)));
             } else if (random.OneIn(2)) {
                 tab.RecordAnswer(std::to_string(item), random.OneIn(2), random.OneIn(2) ? 1 : 2);
                 results.insert(*tab.ResultOf(std::to_string(item)));
@@ -145,10 +148,11 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep all 
                 tab.exam = {tab.Tick(), item};
             } else {
                 tab.exam.selections[item] = {tab.Tick(), random.Below(4)};
-                const StudentProgress::Place place{tab.Tick(), "lesson", random.Below(9)};
-                tab.MergePlace(item, place);
-                CHECK(tab.PlaceInCourse() == place);
-                latest_places[item] = std::max(latest_places[item], place);
+                const StudentProgress::Place place{tab.Tick(), true, random.Below(9)};
+                const std::string lesson = std::to_string(item);
+                tab.MergePlace(lesson, place);
+                CHECK(tab.PlaceIn(tab.CurrentLesson()) == place);
+                latest_places[lesson] = std::max(latest_places[lesson], place);
             }
         }
         StudentProgress forward;
@@ -157,8 +161,9 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep all 
             forward.Merge(tabs.at(i));
             backward.Merge(tabs.at(2 - i));
         }
-        CHECK(text_of(forward) == text_of(backward));
-        CHECK(core::MergeProgress(forward, text_of(tabs[1])) == text_of(backward));
+        CHECK(core::ProgressText(forward) == core::ProgressText(backward));
+        merge_as_text(forward, tabs[1]);
+        CHECK(core::ProgressText(forward) == core::ProgressText(backward));
         CHECK(forward.results == results);
         CHECK(forward.places == latest_places);
     }
@@ -180,18 +185,18 @@ TEST_CASE("settings: copies of the progress keep the latest places, in any order
     constexpr std::uint64_t kCount = StudentProgress::kPlacesMax + 50;
     std::array<StudentProgress, 2> tabs;
     for (std::uint64_t time = 1; time <= kCount; ++time)
-        tabs.at(time % 2).MergePlace(time, {time, time == 100 ? "in-course" : "", 2});
-    tabs[0].MergePlace(1, {kCount + 1, "", 7});  // The other tab has the oldest place in it.
+        tabs.at(time % 2).MergePlace(std::to_string(time), {time, time == 100, 2});
+    tabs[0].MergePlace("1", {kCount + 1, false, 7});  // The other tab has the oldest place in it.
     StudentProgress forward = tabs[0];
     forward.Merge(tabs[1]);
     StudentProgress backward = tabs[1];
     backward.Merge(tabs[0]);
     CHECK(forward.places == backward.places);
     CHECK(forward.places.size() == StudentProgress::kPlacesMax);
-    CHECK(forward.PlaceIn(1).page == 7);
-    CHECK(forward.PlaceIn(51).page == 0);
-    CHECK(forward.PlaceIn(52).page == 2);
-    CHECK(forward.PlaceInCourse().lesson_id == "in-course");
+    CHECK(forward.PlaceIn("1").page == 7);
+    CHECK(forward.PlaceIn("51").page == 0);
+    CHECK(forward.PlaceIn("52").page == 2);
+    CHECK(forward.CurrentLesson() == "100");
 }
 
 TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if corrupt") {
@@ -236,6 +241,24 @@ TEST_CASE("settings file: every damaged version is kept, also one that appears l
     CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-3.json")).value() == "{third");
 }
 
+TEST_CASE("settings file: a newer format is never overwritten, also one that appears later") {
+    const TempDir folder;
+    const std::string newer = R"({"format": 3, "theme": "dark", "progress": {"completed": ["a"]}})";
+    for (const bool appears_later : {false, true}) {
+        folder.Write("settings.json", appears_later ? core::SettingsText(UiState()) : newer);
+        core::SettingsFile file(folder.At("settings.json"));
+        UiState ui;
+        REQUIRE(file.Load(ui));
+        CHECK(raft::HasSubstring(file.TakeNotice().english(), "newer version") == !appears_later);
+        folder.Write("settings.json", newer);
+        CHECK_FALSE(file.FollowOtherWindows(ui));
+        CHECK(ui.progress.completed_ids.empty());
+        file.Flush(Unusual());
+        CHECK(folder.Read("settings.json") == newer);
+        CHECK(raft::HasSubstring(file.last_error().english(), "newer version"));
+    }
+}
+
 TEST_CASE("settings file: of two windows, the later answer and each one's changes stay") {
     const TempDir folder;
     const std::string path = folder.At("settings.json");
@@ -248,14 +271,14 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     // The first window's clock runs ahead.
     for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
     windows[0].settings.link_base_url = "https://example.org/";
-    windows[0].progress.MergePlace(1, {windows[0].progress.Tick(), "a", 2});
-    windows[0].progress.MergePlace(2, {windows[0].progress.Tick(), "b", 5});
+    windows[0].progress.MergePlace("a", {windows[0].progress.Tick(), true, 2});
+    windows[0].progress.MergePlace("b", {windows[0].progress.Tick(), true, 5});
     files[0].Flush(windows[0]);
     CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
     CHECK(files[1].FollowOtherWindows(windows[1]));
     select(windows[1], 1);
     windows[1].settings.reduced_motion = true;
-    windows[1].progress.MergePlace(2, {windows[1].progress.Tick(), "b", 3});
+    windows[1].progress.MergePlace("b", {windows[1].progress.Tick(), true, 3});
     files[1].Flush(windows[1]);
 
     UiState restarted;
@@ -263,8 +286,8 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
     CHECK(restarted.settings.link_base_url == "https://example.org/");
     CHECK(restarted.settings.reduced_motion);
-    CHECK(restarted.progress.PlaceIn(1).page == 2);
-    CHECK(restarted.progress.PlaceIn(2).page == 3);
+    CHECK(restarted.progress.PlaceIn("a").page == 2);
+    CHECK(restarted.progress.PlaceIn("b").page == 3);
 }
 
 }  // namespace app::settings_test

@@ -205,14 +205,13 @@ TEST_CASE("lesson progress: an edited lesson is reloaded at the same page") {
     CHECK(student.narration().prompt.english() == "S1 will be back soon. Who is it then?");
 }
 
-TEST_CASE("lesson progress: a lesson whose text has changed since starts from its first page") {
+TEST_CASE("lesson progress: a lesson whose text has changed since keeps its page") {
     Student student;
     student.Answer(1);
     student.ReadOn(State::kTask);
     student.WriteLesson(raft::ReplaceAll(kLesson, "Who leads", "Who is it"));
     student.RestartProgram();
-    CHECK(student.narration().text.english() == "S1 leads three servers.");
-    CHECK(student.answers().empty());
+    CHECK(student.narration().state == State::kTask);
 }
 
 }  // namespace app::lesson_progress_test
