@@ -21,26 +21,26 @@ jobs:
     container: debian:12
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2  # app/web/build installs Emscripten with it.
+      - uses: mamba-org/setup-micromamba@v3  # app/web/build installs Emscripten with it.
         if: matrix.target == 'web'
         with:
           init-shell: none
       - run: app/packaging/pack ${{ matrix.target }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: package-${{ matrix.target }}
           path: build/packages/raftarium*
   macos:
     runs-on: macos-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2  # Creates the environment of environment.yml.
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3  # Creates the environment of environment.yml.
         with:
           init-shell: none
       - run: app/packaging/pack macos
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: package-macos
           path: build/packages/raftarium*
@@ -54,8 +54,8 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           path: build/packages
           pattern: package-*

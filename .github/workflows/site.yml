@@ -18,16 +18,16 @@ jobs:
       pages: read
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: pages
-        uses: actions/configure-pages@v5
-      - uses: mamba-org/setup-micromamba@v2  # app/web/build installs Emscripten with it.
+        uses: actions/configure-pages@v6
+      - uses: mamba-org/setup-micromamba@v3  # app/web/build installs Emscripten with it.
         with:
           init-shell: none
       - run: app/packaging/site
         env:
           RAFTARIUM_SITE_URL: ${{ steps.pages.outputs.base_url }}/
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: build/site
   deploy:
@@ -41,4 +41,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -18,11 +18,11 @@ jobs:
     timeout-minutes: ${{ inputs.full && 300 || 90 }}
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # clang-tidy checks the files that differ from an earlier commit.
       - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2  # tests/run installs Emscripten with it.
+      - uses: mamba-org/setup-micromamba@v3  # tests/run installs Emscripten with it.
         with:
           init-shell: none
       - name: Select the base commit for clang-tidy
@@ -47,7 +47,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: third_party/install && third_party/configure release -DRAFTARIUM_TESTS=OFF -DRAFTARIUM_WERROR=ON
       - run: app/run
       - run: CI=false tests/run --unit  # The golden files that need Debian 12's fonts are skipped.
@@ -57,8 +57,8 @@ jobs:
     continue-on-error: true  # This job has never run, so a release must not depend on it.
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2  # tests/run creates environment.yml with it.
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3  # tests/run creates environment.yml with it.
         with:
           init-shell: none
       - run: CI=false tests/run --unit  # The golden files that need Debian 12's fonts are skipped.
@@ -75,11 +75,11 @@ jobs:
     timeout-minutes: 60
     steps:
       - run: apt-get update && apt-get install -y ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: third_party/windows
       - run: cmake --preset windows -DRAFTARIUM_WERROR=ON -DCMAKE_EXE_LINKER_FLAGS=-s
       - run: cmake --build build/windows
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: windows-programs
           path: build/windows/*.exe
@@ -93,8 +93,8 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: windows-programs
           path: build/windows
