@@ -1,9 +1,8 @@
-# Publishes the web app and the documentation on GitHub Pages. In the repository's settings, set the
-# source of Pages to "GitHub Actions" first.
+# Publishes the web app and the documentation on GitHub Pages; "Hosting" in docs/web.md has the steps.
+# It is started only by hand, so that a push cannot change the site in the middle of a semester.
+# tests/platform/site_test.sh runs the steps of the job `build`.
 name: Site
 on:
-  push:
-    branches: [main]
   workflow_dispatch:
 permissions:
   contents: read
@@ -13,11 +12,13 @@ jobs:
   build:
     runs-on: ubuntu-latest
     container: debian:12
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
     steps:
-      - run: apt-get update && apt-get install -y bzip2 ca-certificates git
+      # setup-micromamba needs bzip2, and app/packaging/site is a Python script. It installs the rest.
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates git python3
       - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
