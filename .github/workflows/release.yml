@@ -1,5 +1,5 @@
 # A v* tag tests Raftarium, builds its packages and creates a release. Started by hand, it only
-# builds the packages. Each step is a script that also runs locally.
+# builds the packages. tests/platform/run_job runs the job `debian` locally.
 name: Release
 on:
   push:
@@ -8,6 +8,7 @@ on:
 permissions:
   contents: read
 env:
+  # The address that the desktop program's shared links open. This repository variable is optional.
   RAFTARIUM_SITE_URL: ${{ vars.RAFTARIUM_SITE_URL }}
 jobs:
   test:
@@ -47,7 +48,7 @@ jobs:
   publish:
     # The macOS job has never run, so its package is included only if that job succeeds.
     if: >-
-      !cancelled() && github.ref_type == 'tag' &&
+      !cancelled() && github.event_name == 'push' &&
       needs.test.result == 'success' && needs.debian.result == 'success'
     needs: [test, debian, macos]
     runs-on: ubuntu-latest
