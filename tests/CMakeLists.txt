@@ -158,7 +158,7 @@ function(raftarium_script_level name)
     if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|layers|output|server_names)$"
        OR name MATCHES "^lint/(project_layout|absent_texts)$")
         set(level quick)  # These take seconds, and need only a shell.
-    elseif(name MATCHES "^lint/(clang_tidy|format|links|shellcheck|translations)$")
+    elseif(name MATCHES "^lint/(clang_tidy|format|links|python_js|shellcheck|translations)$")
         set(level lint)  # These read the sources, and need no program.
     elseif(name MATCHES "^(screen/(ten_tasks|long_jobs)|web/(firefox|webkit)|platform/.*)$")
         set(level full)  # These do not fit into the time limit of CI.
