@@ -34,6 +34,18 @@ FormHeights& HeightsOfForm(const View& view, const char* id) {
     return view.ViewState<std::map<std::string, FormHeights>>()[id];
 }
 
+// Since ImGui 1.92.7, Enter deactivates a field that is to stay active, and queues its
+// reactivation. That takes the keyboard back from a field to which Enter has moved the focus.
+// REQUIRES: the last item is a text field.
+void ReactivateFieldAtOnce() {
+#if IMGUI_VERSION_NUM >= 19270
+    ImGuiID& queued_id = ImGui::GetCurrentContext()->InputTextReactivateId;
+    if (queued_id != ImGui::GetItemID()) return;
+    ImGui::SetActiveID(queued_id, ImGui::GetCurrentWindow());
+    queued_id = 0;
+#endif
+}
+
 class DrawnForm final : public Form {
   public:
     // The lines are between `left` and `right`. The scroll bar is at the right edge of `area`.
@@ -230,6 +242,7 @@ class DrawnForm final : public Form {
             ImGui::InputTextWithHint(("###" + KeyOf(label, look.id)).c_str(), hint.c_str(), &text,
                                      look.is_search ? ImGuiInputTextFlags_EscapeClearsAll : 0);
         ImGui::GetIO().ConfigInputTextEnterKeepActive = false;
+        ReactivateFieldAtOnce();
         const bool is_refused = Noted(is_edited) && !AcceptsEdit(old_text, text);
         if (is_refused) text = old_text;
         if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetItemID())) {
