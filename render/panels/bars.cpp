@@ -683,6 +683,8 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     groups.push_back({{kQuit}});
 #endif
     const auto is_useless = [&](Action action) {
+        // Over a run, a phone's menu has no room for it.
+        if (action == kSaveProgress) return !IsCourseScreen(view.screen());
         const ActionSpec& spec = SpecOf(action);
         const bool needs_run = spec.group < ActionGroup::kAppearance ||
                                (action == kShare && view.ui.recording_state != Recording::kOn);

@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -156,34 +157,41 @@ Json OutcomeOfLink(const std::string& text, const fs::path& release) {
 
 // ---- The outcome of a user's stored files ----
 
-// Returns the page and the answers with which each begun lesson opens.
-Json PlacesOf(const raft::course::StudentProgress& progress, const fs::path& release) {
-    Lines sources;
+// Returns the page at which each begun lesson opens, and what the student's answers make of it.
+Json PlacesOf(const raft::course::StudentProgress& progress) {
+    // The manual's lesson stands for a lecturer's. The browser's profiles had it at this address.
+    const std::string own_path = "tests/released/8290b5bb/manual/my-lesson.raft";
+    std::vector<std::pair<std::string, std::string>> lessons{
+        {"own file", own_path},
+        {"own address", "#src=http://127.0.0.1:8123/raft/my-lesson.raft"},
+        {"own link", core::FormatLink({.embedded_script = ReadWholeFile(own_path).value()})}};
     for (const core::Scenario& scenario : core::Scenarios()) {
-        if (!scenario.lesson_number.empty()) sources.push_back(scenario.id);
-    }
-    for (const fs::path& file : EntriesOf(release / "manual")) {
-        if (file.filename() == "my-lesson.raft") sources.push_back(file.string());
+        if (!scenario.lesson_number.empty()) lessons.emplace_back(scenario.id, scenario.id);
     }
     Json places = Json::array();
-    for (const std::string& source : sources) {
+    for (const auto& [name, source] : lessons) {
         core::Workspace workspace(core::SandboxScript());
         workspace.NarrateLaterScripts();
-        workspace.Open(views::OpenScenario{source}, progress);
+        views::UiState ui{.progress = progress};
+        if (core::IsLink(source)) {
+            core::OpenLink(workspace, ui, source,
+                           {.is_for_student = true, .downloaded_path = own_path});
+        } else {
+            workspace.Open(views::OpenScenario{source}, progress);
+        }
         workspace.FinishWork();
         const core::Run& run = workspace.run();
         if (run.narration().page <= 1) continue;
-        Json answers = Json::array();
-        for (const auto& answer : run.lesson().lesson_runner().answers())
-            answers.push_back({{"choice", answer.choice_index}, {"commands", answer.commands}});
-        places.push_back({{"lesson", fs::path(source).filename().string()},
+        const auto rules = run.lesson().lesson_runner().ChosenBugs().value_or(raft::BugSet());
+        places.push_back({{"lesson", name},
                           {"page", run.narration().page},
-                          {"answers", answers}});
+                          {"chosen_rules", raft::sim::BugNames(rules.List(), ",")},
+                          {"state", StateWithoutTexts(run.cluster())}});
     }
     return places;
 }
 
-Json OutcomeOfProgress(const raft::course::StudentProgress& progress, const fs::path& release) {
+Json OutcomeOfProgress(const raft::course::StudentProgress& progress) {
     Json results = Json::array();
     for (const auto& result : progress.results)
         results.push_back(Json::array({result.scenario_id, result.day, result.is_correct}));
@@ -193,7 +201,7 @@ Json OutcomeOfProgress(const raft::course::StudentProgress& progress, const fs::
     return {{"completed", progress.completed_ids},
             {"results", results},
             {"continues_in", progress.CurrentLesson()},
-            {"places", PlacesOf(progress, release)},
+            {"places", PlacesOf(progress)},
             {"review", {{"day", progress.review.day}, {"questions", progress.review.question_ids}}},
             {"exam",
              {{"seed", progress.exam.seed},
@@ -235,7 +243,7 @@ Json OutcomeOfProfile(const fs::path& profile) {
     const core::Run& resumed = started.value().run();
     return {
         {"settings", settings},
-        {"progress", OutcomeOfProgress(ui.progress, profile.parent_path())},
+        {"progress", OutcomeOfProgress(ui.progress)},
         {"resumed", {{"source", resumed.script().path_or_id}, {"page", resumed.narration().page}}},
         {"autosaves", OutcomeOfAutosaves(copy.autosave_folder())}};
 }
@@ -245,7 +253,7 @@ Json OutcomeOfProgressFile(const fs::path& file) {
     const Json stored = Json::parse(ReadWholeFile(file.string()).value());
     // Format 1 has no progress files.
     CHECK(core::IsProgressFile(file.string()) == stored.is_object());
-    return OutcomeOfProgress(core::ProgressIn(stored), file.parent_path().parent_path());
+    return OutcomeOfProgress(core::ProgressIn(stored));
 }
 
 // ---- The comparison ----

@@ -68,8 +68,12 @@ class StoredValue {
 
 Json JsonOfPlace(const std::string& lesson, const StudentProgress::Place& place) {
     Json answers = Json::array();
-    for (const auto& [line_index, choice_index, commands] : place.answers)
-        answers.push_back({{"line", line_index}, {"choice", choice_index}, {"commands", commands}});
+    for (const auto& [number, choice_index, commands, line_index] : place.answers) {
+        answers.push_back({{"number", number},
+                           {"choice", choice_index},
+                           {"commands", commands},
+                           {"line", line_index}});
+    }
     return {{"lesson", lesson},
             {"time", place.time},
             {"in-course", place.is_in_course},
@@ -82,9 +86,10 @@ StudentProgress::Place PlaceFrom(const StoredValue& stored) {
                                  .is_in_course = stored.Member("in-course").IsTrue(),
                                  .page = stored.Member("page").Count()};
     for (const StoredValue& answer : stored.Member("answers").Elements()) {
-        place.answers.push_back({.script_line_index = answer.Member("line").Count(),
+        place.answers.push_back({.number = answer.Member("number").Count(),
                                  .choice_index = answer.Member("choice").Count(),
-                                 .commands = answer.Member("commands").Texts()});
+                                 .commands = answer.Member("commands").Texts(),
+                                 .script_line_index = answer.Member("line").Count()});
     }
     return place;
 }
@@ -178,9 +183,11 @@ StudentProgress MigrateFormat1(const StoredValue& stored) {
         std::string lesson = row.At(2).Text();
         StudentProgress::Place place{
             .time = row.At(1).Number(), .is_in_course = !lesson.empty(), .page = row.At(3).Count()};
-        for (const StoredValue& answer : row.At(4).Elements())
-            place.answers.push_back(
-                {answer.At(0).Count(), answer.At(1).Count(), answer.At(2).Texts()});
+        for (const StoredValue& answer : row.At(4).Elements()) {
+            place.answers.push_back({.choice_index = answer.At(1).Count(),
+                                     .commands = answer.At(2).Texts(),
+                                     .script_line_index = answer.At(0).Count()});
+        }
         if (text_hash == kFinalLessonHash) lesson = raft::course::kFinalLessonId;
         if (lesson.empty()) lesson = raft::course::NameOfUnnamedLesson(text_hash);
         progress.MergePlace(lesson, place);

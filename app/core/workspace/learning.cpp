@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <ctime>
+#include <filesystem>
 #include <string>
 
 #include "app/core/scripts/link.h"
@@ -31,10 +32,11 @@ std::string NameByText(const LoadedScript& lesson) {
     return raft::course::NameOfUnnamedLesson(raft::Fnv1a(lesson.source_text));
 }
 
-// Returns the key of the lesson's place: its path, id or URL. A link that contains the lesson
-// changes with each edit, so the title stands for it.
+// Returns the key of the lesson's place: its id, URL or file name, which are the same on every
+// device. A link that contains the lesson changes with each edit, so the title stands for it.
 std::string NameOfLesson(const LoadedScript& lesson) {
-    if (!lesson.file_path.empty()) return lesson.file_path;
+    if (!lesson.file_path.empty())
+        return "file " + std::filesystem::path(lesson.file_path).filename().string();
     if (!lesson.path_or_id.starts_with(kStoryPrefix)) return lesson.path_or_id;
     const std::string title = ReadScenario("", lesson.source_text).title.english();
     return title.empty() ? NameByText(lesson) : "title " + title;

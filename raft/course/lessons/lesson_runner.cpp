@@ -732,7 +732,7 @@ void LessonRunner::Answer(Run run, std::size_t which) {
     const sim::Choice& choice = page.choices[which];
     page.clicked_targets = std::exchange(selected_targets_, {});
     if (ChoosesRules(page)) {
-        SaveAnswer({.script_line_index = page.end_line, .choice_index = which});
+        SaveAnswer({.number = AnswerNumber(), .choice_index = which});
         page.tried_choices.assign(page.choices.size(), false);
         page.tried_choices[which] = page.is_finished = true;
         // A student who came back to change one answer has already given the others.
@@ -1425,7 +1425,7 @@ void LessonRunner::CheckTask(const sim::History& history) {
     page.is_finished = true;
     state_ = Waiting{};
     NoteAttempt(true);
-    SaveAnswer({.script_line_index = page.end_line,
+    SaveAnswer({.number = AnswerNumber(),
                 .commands = sim::ScriptTo(history, history.cursor(), {}, page.cursor.position)});
 }
 
@@ -1433,16 +1433,33 @@ bool LessonRunner::TaskFailed() const {
     return Is<Feedback>() && current_page().kind == Page::Kind::kTask;
 }
 
+std::size_t LessonRunner::AnswerNumber() const {
+    const Page& page = current_page();
+    const auto is_like_page = [&](const sim::Script::Line& line) {
+        return page.kind == Page::Kind::kTask ? line.command.Is<sim::Task>()
+                                              : line.command.Is<sim::Question>();
+    };
+    return static_cast<std::size_t>(
+        std::ranges::count_if(std::span(script_.lines).first(page.end_line), is_like_page));
+}
+
 void LessonRunner::SaveAnswer(SavedAnswer answer) {
-    std::erase_if(answers_, [&](const SavedAnswer& earlier) {
-        return earlier.script_line_index == answer.script_line_index;
-    });
+    if (const SavedAnswer* const earlier = SavedAnswerOfPage())
+        answers_.erase(answers_.begin() + (earlier - answers_.data()));
     answers_.push_back(std::move(answer));
 }
 
 const SavedAnswer* LessonRunner::SavedAnswerOfPage() const {
-    const auto saved =
-        std::ranges::find(answers_, current_page().end_line, &SavedAnswer::script_line_index);
+    const Page& page = current_page();
+    const bool is_task = page.kind == Page::Kind::kTask;
+    // After an edit, an answer's number may belong to a question that chooses no rule.
+    if (!is_task && !ChoosesRules(page)) return nullptr;
+    const std::size_t number = AnswerNumber();
+    const auto saved = std::ranges::find_if(answers_, [&](const SavedAnswer& answer) {
+        const bool is_solution = !answer.commands.empty();
+        return is_solution == is_task &&
+               (answer.number == number || answer.script_line_index == page.end_line);
+    });
     return saved == answers_.end() ? nullptr : &*saved;
 }
 

@@ -31,7 +31,7 @@ namespace raft::course {
 
 // The student's latest attempt at a task. It can be restored after a rewind.
 struct TaskAttempt {
-    std::size_t script_line_index = 0;    // As in `SavedAnswer`.
+    std::size_t script_line_index = 0;    // Of the line after the `task` line.
     std::size_t action_count = 0;         // Actions in `commands`; the rest advance time.
     std::vector<std::string> commands{};  // From the start of the task.
 };
@@ -402,7 +402,9 @@ class LessonRunner {
     void NoteAttempt(bool is_right) {
         if (!was_right_at_first_) was_right_at_first_ = is_right;
     }
-    // Replaces any earlier answer at the same line.
+    // Returns the `SavedAnswer::number` of the current page. REQUIRES: it is a task or a question.
+    [[nodiscard]] std::size_t AnswerNumber() const;
+    // Replaces any earlier answer on the current page.
     void SaveAnswer(SavedAnswer answer);
     // Returns null if the current page has none.
     [[nodiscard]] const SavedAnswer* SavedAnswerOfPage() const;

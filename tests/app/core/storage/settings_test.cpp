@@ -42,7 +42,7 @@ UiState Unusual() {
     progress.FinishLesson("lesson-01", 20'000);
     progress.RecordAnswer("practice:who-can-win:7:2", false, 20'001);
     progress.review = {progress.Tick(), 20'001, {"practice:who-can-win:7:2"}};
-    progress.MergePlace("lesson-01", {progress.Tick(), true, 4, {{7, 1}, {9, 0, {"crash S1"}}}});
+    progress.MergePlace("lesson-01", {progress.Tick(), true, 4, {{7, 1}, {0, 0, {"crash S1"}, 9}}});
     progress.MergePlace("https://example.org/作业.raft", {progress.Tick(), false, 2});
     progress.exam = {progress.Tick(), 99, {{~0ULL, {progress.Tick(), 6}}}, 0, {"7"}};
     return ui;

@@ -77,6 +77,34 @@ TEST_CASE("edited lesson: it continues at the same page, or at its last one") {
     }
 }
 
+TEST_CASE("edited lesson: a file keeps its place in another folder") {
+    Student student;
+    student.Open(Medium::kFile, LessonText(6, "Page"));
+    student.TurnTo(5);
+    Student elsewhere{.ui = {.progress = student.ui.progress}};
+    elsewhere.Open(Medium::kFile, LessonText(6, "Reworded"));
+    CHECK(elsewhere.narration().page == 5);
+}
+
+TEST_CASE("edited lesson: a chosen rule stays with its question") {
+    const std::string text(*core::FindScenario(raft::course::kFinalLessonId));
+    Student student;
+    student.Open(Medium::kAddress, text);
+    student.TurnTo(2);
+    for (int i = 0; i < 3; ++i) {
+        student.workspace.Apply(views::GiveAnswer{1});
+        student.TurnTo(0);
+    }
+    student.Settle();
+    const auto chosen = [&] {
+        return student.workspace.run().lesson().lesson_runner().ChosenBugs();
+    };
+    const raft::BugSet before = chosen().value();
+    REQUIRE_FALSE(before.empty());
+    student.Open(Medium::kAddress, raft::ReplaceAll(text, "\ncluster ", "\nseed 1\ncluster "));
+    CHECK(chosen() == before);
+}
+
 TEST_CASE("edited lesson: the address of a page that is gone leads to the last one") {
     Student student;
     student.Open(Medium::kAddress, LessonText(3, "Shorter"), 5);
@@ -118,9 +146,14 @@ say "The end."
         return student.workspace.run().cluster().servers()[slot].up();
     };
 
-    student.Open(Medium::kAddress, raft::ReplaceAll(text, "Three servers.", "Reworded."));
-    CHECK(student.narration().page == 4);
-    CHECK((is_up(0) && !is_up(2)));
+    // The solution stays with its task. It is no answer to a question that moves to its line.
+    const char* const question = "ask \"Who?\"\nchoice S2 half says \"Again.\"\nchoice S1 right";
+    for (const char* const opening : {"say \"Reworded.\"", "run 1ms\nsay \"Longer.\"", question}) {
+        CAPTURE(opening);
+        student.Open(Medium::kAddress, raft::ReplaceAll(text, "say \"Three servers.\"", opening));
+        CHECK(student.narration().page == 4);
+        CHECK((is_up(0) && !is_up(2)));
+    }
     const std::string smaller = raft::ReplaceAll(text, "cluster 3", "cluster 2");
     const std::string other_goal = raft::ReplaceAll(text, "running 2", "S1 crashed");
     const std::string refused = raft::ReplaceAll(other_goal, "run 1ms", "crash S3");
