@@ -78,7 +78,7 @@ def language_name():
 
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
-    patterns = ("raft/**/*", "render/**/*", "app/core/**/*", "app/web/*",
+    patterns = ("raft/**/*", "render/**/*", "app/core/**/*", "app/shell/*", "app/web/*",
                 "app/os/files.*", "app/export/figures/figure.*", "app/export/figures/slides.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp"))

@@ -1653,6 +1653,16 @@ testAll('while another link loads, it shows only the progress', async () => {
   }
 });
 
+test('the Chinese catalog has every message that the program contains', () => {
+  const program = readFileSync('build/web/raftarium.wasm');
+  const catalog = execFileSync('xz', ['--decompress', '--stdout', `${folder}/chinese.bin`], {maxBuffer: Infinity});
+  // A short text may be in the program for another purpose.
+  const messages = [...readFileSync('assets/translations/zh.po', 'utf8').matchAll(/^msgid (".{12,}")$/gm)]
+      .map(([, text]) => `${JSON.parse(text)}\0`);
+  assert.ok(messages.length > 1000);
+  assert.deepEqual(messages.filter(text => !catalog.includes(text) && program.includes(text)), []);
+});
+
 testAll('a first visit downloads at most 2.5 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
