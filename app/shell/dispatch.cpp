@@ -81,7 +81,9 @@ struct Dispatcher {
 
     void Open(const views::OpenScenario& open) const {
         if (core::IsLink(open.path)) {
-            OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
+            // A link on top only looks a page up.
+            OpenLink(workspace, ui, open.path,
+                     {.is_for_student = !open.is_on_top, .is_on_top = open.is_on_top});
         } else if (core::IsProgressFile(open.path)) {
             core::ImportProgress(open.path, workspace, ui);
         } else {

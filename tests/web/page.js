@@ -1007,7 +1007,7 @@ testAll('a finished lesson asks once for persistent storage, and a file carries 
   await press('PageUp');
   await until('the lesson to be finished', async () => {
     await press('PageDown');
-    return (await run(sharedProgress)).completed.length > 0;
+    return (await run(sharedProgress)).completed.includes(kLesson.slice(1));
   });
   assert.equal(await run(() => sessionStorage.requests), '1');
 

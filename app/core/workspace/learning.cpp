@@ -96,10 +96,10 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     // The course continues where the student left it to read another lesson.
     const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
                               (origin == nullptr || !RecordsAnswers(origin->script().kind));
-    if (is_builtin && lesson_runner.ended()) progress.FinishLesson(id, ui.today);
+    const std::string name = NameOfLesson(script);
+    if (lesson_runner.ended()) progress.FinishLesson(name, ui.today);
     progress.MergePlace(
-        NameOfLesson(script),
-        {progress.Tick(), is_in_course, lesson_runner.ended() ? 0 : now.number, now.answers});
+        name, {progress.Tick(), is_in_course, lesson_runner.ended() ? 0 : now.number, now.answers});
 }
 
 void NoteJump(views::UiState& ui) {

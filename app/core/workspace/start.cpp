@@ -21,7 +21,8 @@ Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options,
     if (options.link) {
         auto script = ScriptOf(*options.link);
         if (!script.ok()) return Error{script.error()};
-        return FollowLink(workspace, *options.link, std::move(script.value()));
+        return FollowLink(workspace, *options.link, std::move(script.value()), Placement::kAlone,
+                          progress);
     }
     OpenedScript opened = OpenScript(options.file);
     if (const auto* error = std::get_if<Error>(&opened)) return *error;

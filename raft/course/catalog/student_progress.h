@@ -29,7 +29,7 @@ struct StudentProgress {
     struct Result {
         std::uint64_t time = 0;
         Day day = 0;
-        std::string scenario_id{};  // "practice:who-can-win:7:2", or the id of the lesson.
+        std::string scenario_id{};  // "practice:who-can-win:7:2", or the name of the lesson.
         bool is_correct = true;     // Always true for a lesson.
 
         auto operator<=>(const Result&) const = default;

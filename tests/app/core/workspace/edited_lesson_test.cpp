@@ -8,6 +8,8 @@
 #include "app/core/scripts/link.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/learning.h"
+#include "app/core/workspace/start.h"
+#include "app/shell/dispatch.h"
 #include "raft/base/text.h"
 #include "tests/app/workspace_fixtures.h"
 
@@ -84,6 +86,40 @@ TEST_CASE("edited lesson: a file keeps its place in another folder") {
     Student elsewhere{.ui = {.progress = student.ui.progress}};
     elsewhere.Open(Medium::kFile, LessonText(6, "Reworded"));
     CHECK(elsewhere.narration().page == 5);
+}
+
+TEST_CASE("edited lesson: the desktop program resumes a link, as the web app does") {
+    Student student;
+    student.Open(Medium::kLink, LessonText(6, "Page"));
+    student.TurnTo(5);
+    const core::Link link{.embedded_script = LessonText(6, "Reworded")};
+    const std::string text = core::FormatLink(link);
+    for (const bool starts_afresh : {false, true}) {
+        const core::StartOptions options{
+            .file = text, .link = link, .starts_afresh = starts_afresh};
+        student.workspace = std::move(core::StartWorkspace(options, student.ui, "").value());
+        student.workspace.FinishWork();
+        CHECK(student.narration().page == (starts_afresh ? 1 : 5));
+    }
+    student.workspace = core::Workspace(core::SandboxScript());
+    shell::Dispatch(views::Intent(views::OpenScenario{text}), student.workspace, student.ui, {});
+    student.workspace.FinishWork();
+    CHECK(student.narration().page == 5);
+}
+
+TEST_CASE("edited lesson: one that is finished on another device is finished after the import") {
+    Student laptop;
+    Student phone;
+    for (Student* const student : {&laptop, &phone}) {
+        student->Open(Medium::kAddress, LessonText(3, "Page"));
+        student->TurnTo(2);
+    }
+    phone.TurnTo(3);
+    phone.workspace.run().lesson().NextPage();
+    phone.Settle();
+    REQUIRE(phone.narration().state == State::kEnded);
+    laptop.ui.progress.Import(phone.ui.progress);
+    CHECK(core::PlaceIn(laptop.workspace.run().script(), laptop.ui.progress).page == 0);
 }
 
 TEST_CASE("edited lesson: a chosen rule stays with its question") {
