@@ -50,7 +50,7 @@ expect "ci: raftarium; web: page; 0" .ci/run slow -R chromium
 
 expect "release: base_tests; 0" tests/run tests/web tests/raft/base
 grep -q "Left out without --slow: web/chromium" output || { cat output && status=1; }
-expect "release: base_tests lint_tests paper_tests protocol_tests raftarium regression_tests verify_tests; 0" tests/run
+expect "release: base_tests lint_tests paper_tests protocol_tests raftarium regression_tests released_tests verify_tests; 0" tests/run
 grep -qF ".ci/run full" output || { cat output && status=1; }
 expect 0 tests/run --unit -N
 mv output unit_tests

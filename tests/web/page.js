@@ -928,8 +928,8 @@ testAll("a lesson resumes at its page after its author's edit, or at its last pa
   await at('Page 3.');
   files['own.raft'] = textOf('Reworded', 1, 2, 3, 4);
   await browser.go(`${url}?again#src=own.raft`);
-  await at('Reworded 3.');
-  await waitInPage('the address', () => location.hash.endsWith('&page=3'));
+  await at('Reworded 3.', 'PageDown');
+  await waitInPage('the address', () => location.hash.endsWith('&page=4'));
   files['own.raft'] = textOf('Shorter', 1, 2);
   await reload();
   await at('Shorter 2.');
