@@ -284,7 +284,7 @@ Result<core::LoadedScript> ScriptFlags::Apply(core::OpenedScript opened, Languag
         opened = core::LoadedScript(damaged->valid_prefix);
     }
     auto& loaded = std::get<core::LoadedScript>(opened);
-    if (seed) core::OverrideSeed(loaded.script, *seed);
+    if (seed) core::OverrideSeed(loaded, *seed);
     InsertAfterSetup(loaded.script, cluster.Commands());
     return std::move(loaded);
 }

@@ -202,8 +202,8 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
             if (auto error = args.Conflict("--window", flag)) return *error;
         }
         const core::Link link{.experiment_arguments = plan.value().Text()};
-        return run_window({.start = {.file = core::FormatLink(link), .link = link},
-                           .language = args.given_language()});
+        return run_window(
+            {.start = {.file = core::FormatLink(link)}, .language = args.given_language()});
     }
     if (options.output_path == kStandardOutput) {
         options.output_path.clear();

@@ -4,6 +4,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/core/scripts/link.h"
 #include "app/core/workspace/start.h"
 #include "app/os/terminal.h"
 
@@ -83,9 +84,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
     if (core::IsLink(start.file)) {
-        auto link = core::ParseLink(start.file);
-        if (!link.ok()) return Error{link.error()};
-        start.link = std::move(link.value());
+        if (const auto link = core::ParseLink(start.file); !link.ok()) return Error{link.error()};
     }
     return run_window(options);
 }

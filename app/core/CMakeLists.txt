@@ -26,6 +26,7 @@ raftarium_library(app
     runs/lesson_player.cpp
     runs/page_scrubber.cpp
     runs/run.cpp
+    runs/run_position.cpp
     runs/run_text.cpp
     runs/time_spec.cpp
     runs/undo_stack.cpp
@@ -35,11 +36,14 @@ raftarium_library(app
     workspace/learning.cpp
     workspace/open_run.cpp
     workspace/open_script.cpp
+    workspace/restore.cpp
+    workspace/resume_point.cpp
     workspace/run_links.cpp
     workspace/start.cpp
     workspace/workspace.cpp
     workspace/workspace_intents.cpp
-    workspace/workspace_opening.cpp)
+    workspace/workspace_opening.cpp
+    workspace/workspace_sandbox.cpp)
 target_link_libraries(app
     PUBLIC app_os raft_json_trace render_views nlohmann_json::nlohmann_json
     PRIVATE PkgConfig::zlib)

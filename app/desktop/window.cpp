@@ -21,7 +21,6 @@
 #include "app/core/storage/settings_file.h"
 #include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/learning.h"
-#include "app/core/workspace/run_links.h"
 #include "app/core/workspace/start.h"
 #include "app/core/workspace/workspace.h"
 #include "app/desktop/monitors.h"
@@ -660,11 +659,11 @@ static int RunWindow(const cli::WindowOptions& options) {
     views::UiState ui;
     core::SettingsFile settings(core::SettingsPath());
     if (!settings.Load(ui)) ui.settings.language = LanguageOfLocale();
-    // A second window does not show what the first one does.
     core::StartOptions start = options.start;
     const bool imports_progress = core::IsProgressFile(start.file);
     if (imports_progress) start.file.clear();
-    start.starts_afresh = start.starts_afresh || (start.file.empty() && !lock.is_first_instance());
+    // A second window does not show what the first one does.
+    start.resumes_place = lock.is_first_instance();
     auto workspace = core::StartWorkspace(start, ui, core::AutosaveFolder());
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {
@@ -673,10 +672,6 @@ static int RunWindow(const cli::WindowOptions& options) {
     };
     if (!workspace.ok()) return fail(workspace.error());
 
-    // Show the start page unless a file was given.
-    if (ui.settings.show_start_page_at_launch && options.start.file.empty())
-        workspace.value().OpenScreen(views::Screen::kStart);
-    if (options.start.link) core::ApplyLinkAppearance(*options.start.link, workspace.value(), ui);
     if (options.theme) ui.settings.theme = *options.theme;
     ui.settings.language = options.language.value_or(ui.settings.language);
     if (imports_progress) core::ImportProgress(options.start.file, workspace.value(), ui);

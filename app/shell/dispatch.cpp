@@ -49,7 +49,9 @@ struct Dispatcher {
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(core::ForStudent(*request, ui));
         const std::size_t redo_count = undo_stack().redo_count();
+        const bool was_on_rules = workspace.place().screen == views::Screen::kRules;
         workspace.Apply(intent);
+        if (was_on_rules && std::holds_alternative<views::Return>(intent)) ReportUnusedRules();
         // The click that chose the server of an action is undone with it.
         if (undo_stack().redo_count() > redo_count &&
             IsDirectedAt(undo_stack().last_undone(), ui.picture.selected_target))
@@ -79,11 +81,24 @@ struct Dispatcher {
         return workspace.run().document().undo_stack();
     }
 
+    // Whoever has chosen an alternative may expect the sandbox to follow it.
+    void ReportUnusedRules() const {
+        const Run& run = workspace.run();
+        if (workspace.place().screen != views::Screen::kRun || !IsFreeRun(run.script().kind) ||
+            ui.changed_rules.empty() || run.cluster().options().node.bugs == ui.changed_rules)
+            return;
+        ui.toast_text = _("This run keeps its rules. To apply your choice, use Change a rule > Use "
+                          "in sandbox.")
+                            .In(ui.settings.language);
+    }
+
     void Open(const views::OpenScenario& open) const {
         if (core::IsLink(open.path)) {
             // A link on top only looks a page up.
-            OpenLink(workspace, ui, open.path,
-                     {.is_for_student = !open.is_on_top, .is_on_top = open.is_on_top});
+            const Result<Done> opened =
+                OpenLink(workspace, ui, open.path,
+                         {.is_for_student = !open.is_on_top, .is_on_top = open.is_on_top});
+            if (!opened.ok()) ui.toast_text = opened.error().In(ui.settings.language);
         } else if (core::IsProgressFile(open.path)) {
             core::ImportProgress(open.path, workspace, ui);
         } else {

@@ -106,12 +106,12 @@ void FollowSideRun(Workspace& workspace, views::UiState& ui) {
 
 void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     workspace.FollowLook(ui.settings);
+    ForgetChangedLinkLook(ui.settings);
     if (const std::size_t previous_id = ui.preferences_script_id;
         previous_id != workspace.script_id()) {
         ResetForScript(workspace, ui);
-        const bool is_first = previous_id == 0;
-        if (!workspace.MarkIntroduced() || is_first)
-            IntroduceScript(workspace, ui, /*opened_by_user=*/!is_first);
+        if (!workspace.MarkIntroduced())
+            IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);

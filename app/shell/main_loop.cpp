@@ -199,17 +199,15 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     return std::nullopt;
 }
 
-void MainLoop::NoteLastShown() {
-    // The run behind the start page may be one that the user has never seen.
-    if (workspace_.place().screen == views::Screen::kRun && workspace_.pending_jobs() == nullptr &&
-        !workspace_.load_failure())
-        ui_.settings.last_shown = LastShownOf(workspace_);
-}
-
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
     workspace_.AutosaveIfDue(elapsed);
-    NoteLastShown();
+    // The point has the text of each open run, so it is too large to take in every frame.
+    if (may_have_moved_ && (!is_animating() || resume_stopwatch_.SinceLap() > raft::sim::kSecond)) {
+        core::NoteResumePoint(workspace_, ui_);
+        resume_stopwatch_.Lap();
+        may_have_moved_ = false;
+    }
     settings_.SaveIfDue(ui_, elapsed);
     const raft::LocalizedText notice = settings_.TakeNotice();
     if (!notice.empty()) ui_.toast_text = notice.In(ui_.settings.language);
@@ -223,7 +221,7 @@ void MainLoop::Save() {
 
 void MainLoop::Flush() {
     workspace_.Flush();
-    NoteLastShown();
+    core::NoteResumePoint(workspace_, ui_);
     settings_.Flush(ui_);
 }
 
@@ -287,6 +285,8 @@ void MainLoop::Draw() {
     const bool is_captured = ui_.screenshot.has_value();
     Frame(elapsed, 0);
     input_sequencer_.OnFrameDrawn();
+    // Time that passes by itself is not worth a write each second.
+    may_have_moved_ = may_have_moved_ || settle_frames_left_ > 0 || !workspace_.run().playing();
     // If the pointer has left the window, use its last position.
     if (ImGui::IsMousePosValid()) pointer_ = render::FromImgui(ImGui::GetIO().MousePos);
     if (zoom_.factor() > 1 || window_.min.x < 0) {

@@ -141,7 +141,6 @@ class MainLoop {
   private:
     // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
     void Frame(raft::sim::Micros elapsed, float seconds);
-    void NoteLastShown();
     void OpenDroppedFiles();
     // Saves the frame that has just been drawn, and says where.
     void SaveScreenshot(views::PixelSize size);
@@ -153,7 +152,9 @@ class MainLoop {
     core::SettingsFile& settings_;
     Platform platform_;
     Stopwatch stopwatch_{};
-    Stopwatch save_stopwatch_{};  // Time since the last call of `Save`.
+    Stopwatch save_stopwatch_{};    // Time since the last call of `Save`.
+    Stopwatch resume_stopwatch_{};  // Time since the resume point was noted,
+    bool may_have_moved_ = false;   // and whether a frame may have changed it since.
     raft::LocalizedText storage_error_{};
     InputSequencer input_sequencer_;
     int settle_frames_left_;                    // Frames still to draw after the last input.

@@ -199,6 +199,9 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     AddEarlierCluster(workspace.run(), state);
     AddFigureCommands(workspace.run(), ui, state);
     state.places = workspace.AllPlaces();
+    const views::PlaceStack& run_places = workspace.top().places;
+    state.covers_tool = run_places.size() > 1 && run_places.end()[-2].screen != views::Screen::kRun;
+    state.failure = workspace.failure();
     state.save_error = workspace.save_error();
     state.file_mistake = workspace.open_script().file_mistake;
     state.undo_text = workspace.undo_text();

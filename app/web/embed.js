@@ -107,7 +107,7 @@ if (!customElements.get('raftarium-view')) {
     #opened = null;     // Resolves when `program` shows the link, or has ended.
     #uses = 0;          // Counts the calls of `start`.
     #commands = 0;      // Calls of `send` that have no reply yet.
-    #suspended = '';    // The state from which the next program resumes.
+    #suspended = null;  // The state from which the next program resumes.
     #pictured = null;   // The size for which the still image was drawn.
     #options = '';      // What `program` was last told about its surroundings.
     #releaseTimer = 0;
@@ -253,7 +253,10 @@ if (!customElements.get('raftarium-view')) {
       const source = new URLSearchParams(link.slice(1)).get('src');
       if (!source) return {...request, link};
       const {href} = Object.assign(document.createElement('a'), {href: source});
-      const script = await fetch(href).then(answer => answer.ok ? answer.text() : '', () => '');
+      // As `fetchScript` in entries.js does.
+      const script = await fetch(href, {cache: 'no-store', signal: AbortSignal.timeout(10000)})
+          .then(async answer => ({url: href, status: answer.status, text: await answer.text()}))
+          .catch(({name}) => ({url: href, status: name === 'TimeoutError' ? -1 : 0}));
       const absolute = link.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
       return {...request, link: absolute, script};
     }

@@ -31,7 +31,8 @@ async function startProgram(build, compiled, {locale, link, circumstances}) {
   const catalog = readFileSync(`${build}/assets/zh.mo`);
   program.ccall('load_translations', null, ['string', 'array', 'number'],
                 ['zh', catalog, catalog.length]);
-  program.callMain(['https://example.org/raftarium/', link, '/tmp/fetched.raft', circumstances]);
+  program.callMain(['https://example.org/raftarium/', circumstances]);
+  program.ccall('open_entry', null, ['string'], [link]);
   return program;
 }
 

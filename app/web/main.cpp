@@ -19,6 +19,7 @@
 #include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/clicker.h"
+#include "app/core/workspace/restore.h"
 #include "app/core/workspace/run_links.h"
 #include "app/core/workspace/start.h"
 #include "app/export/images/headless_imgui.h"
@@ -45,29 +46,27 @@ namespace {
 
 // The startup parameters from the page's URL and the browser.
 struct LaunchRequest {
-    std::string base_url{};         // The URL without its fragment.
-    std::string link{};             // Empty: the last run, or the start page.
-    std::string downloaded_path{};  // Path of the script downloaded for a `src` link.
+    std::string base_url{};  // The URL without its fragment.
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
-    // "embedded" (in a frame), "revisit" (see `LinkContext::is_revisit`).
+    // "embedded" (in a frame), "other-tabs" (the app is open in another).
     std::string circumstances{};
-    // The result of `last_shown` before a reload. If it is empty, that of any tab applies.
-    std::string last_shown{};
 
     [[nodiscard]] bool Has(const char* word) const {
         return circumstances.find(word) != std::string::npos;
     }
 };
 
-// Resumes what was shown last, unless a link is about to replace it.
-app::core::Workspace FirstWorkspace(const LaunchRequest& request, render::views::UiState& ui) {
-    if (!request.last_shown.empty()) ui.settings.last_shown = request.last_shown;
-    const bool is_replaced = !request.link.empty() && !request.Has("revisit");
-    auto workspace = std::move(
-        app::core::StartWorkspace({.starts_afresh = is_replaced}, ui, app::core::AutosaveFolder())
+// Returns a text that JavaScript has put in a file, since it may be too long for the stack.
+std::string PassedText(const std::string& name) {
+    const auto text = app::ReadWholeFile("/tmp/passed/" + name);
+    return text.ok() ? text.value() : "";
+}
+
+// Returns a workspace that shows the start page, or else the default scenario.
+app::core::Workspace FirstWorkspace(render::views::UiState& ui) {
+    return std::move(
+        app::core::StartWorkspace({.resumes_place = false}, ui, app::core::AutosaveFolder())
             .value());
-    if (!request.link.empty()) workspace.FinishWork();
-    return workspace;
 }
 
 using render::views::HtmlPage;
@@ -75,30 +74,27 @@ using render::views::Screen;
 
 // The whole application state. It lives as long as the page.
 struct WebApp {
-    explicit WebApp(const LaunchRequest& request)
-        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, ui)) {
-        ui.settings.link_base_url = request.base_url;
-        if (ui.settings.show_start_page_at_launch && request.link.empty())
-            workspace.OpenScreen(Screen::kStart);
-        // A tool that an address opens was opened from no run, so it leads back to the start page.
-        if (const auto link = app::core::ParseLink(request.link);
-            link.ok() && link.value().opened_screen.value_or(Screen::kRun) != Screen::kRun)
-            workspace.OpenScreen(Screen::kStart);
-    }
+    explicit WebApp(LaunchRequest request)
+        : launch(std::move(request)), ui(Remembered()), workspace(FirstWorkspace(ui)) {}
     void Begin();
     [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
     // Returns the saved settings or, on the first visit, defaults that match the browser.
     [[nodiscard]] render::views::UiState Remembered();
-    void OpenLink(const std::string& link, bool is_revisit);
+    // Returns the point to show for an entry of the browser's history, whose own is passed as
+    // "point". It has no runs if `link` is to be opened instead.
+    [[nodiscard]] app::core::ResumePoint PointOfEntry(const std::string& link) const;
+    // Shows that point, or else `link`.
+    void OpenEntry(const std::string& link);
 
-    // Replaces the UI state and the run with those of a <raftarium-view>. `suspended_state` is
-    // the result of `SuspendView` for the same link, or empty.
-    void OpenView(const std::string& address, const std::string& suspended_state);
-    // Returns all that `OpenView` needs to resume the view in another instance of the program.
+    // Replaces the UI state and the run with those of a <raftarium-view>. A view that has run
+    // before passes its "point", and the result of `SuspendView` as "suspended".
+    void OpenView(const std::string& address);
+    // Returns what else `OpenView` needs to resume the view in another instance of the program.
     [[nodiscard]] std::string SuspendView();
 
     LaunchRequest launch;
-    app::core::SettingsFile settings{app::core::SettingsPath()};
+    // The views of a page take turns in one program, and must not inherit each other's settings.
+    app::core::SettingsFile settings{launch.Has("embedded") ? "" : app::core::SettingsPath()};
     render::views::UiState ui{};
     app::core::Workspace workspace;
     std::unique_ptr<app::shell::Gui> gui{};
@@ -111,6 +107,8 @@ struct WebApp {
     app::shell::Stopwatch clock{};
     std::string clipboard{};
     std::string returned_string{};  // Backs the strings returned to JavaScript.
+    app::core::Downloads downloads{};
+    bool has_opened_entry = false;
     bool is_embedded_view = false;  // In a <raftarium-view>.
     // The parts of the HTML page that JavaScript has.
     std::array<std::string, HtmlPage::kPartCount> sent_html{};
@@ -291,6 +289,10 @@ render::views::UiState WebApp::Remembered() {
     remembered.is_touch_input = launch.Has("touch");
     const bool has_settings = settings.Load(remembered);
     MergeSharedProgress(remembered.progress);
+    remembered.settings.link_base_url = launch.base_url;
+    // A tab keeps its own sandbox, whatever others have done since.
+    if (std::string own = PassedText("sandbox"); !own.empty())
+        remembered.settings.sandbox_point = std::move(own);
     if (has_settings) return remembered;
     remembered.settings.language = app::LanguageOfLocale();
     if (launch.Has("dark")) remembered.settings.theme = render::ThemeKind::kDark;
@@ -298,21 +300,32 @@ render::views::UiState WebApp::Remembered() {
     return remembered;
 }
 
-void WebApp::OpenLink(const std::string& link, bool is_revisit) {
+app::core::ResumePoint WebApp::PointOfEntry(const std::string& link) const {
+    app::core::ResumePoint point = app::core::ParseResumePoint(PassedText("point"));
+    // A new tab does not show what an open one does.
+    if (!point.runs.empty() || !link.empty() || has_opened_entry || launch.Has("other-tabs"))
+        return point;
+    return app::core::LaunchPoint(ui.settings);
+}
+
+void WebApp::OpenEntry(const std::string& link) {
+    const app::core::ResumePoint point = PointOfEntry(link);
+    const bool is_first = !std::exchange(has_opened_entry, true);
+    if (!point.runs.empty()) {
+        if (const auto look = app::core::ParseLink(point.link_look); look.ok() && is_first)
+            app::core::ApplyLinkLook(look.value(), ui);
+        return app::core::Restore(point, workspace, ui, downloads);
+    }
+    if (link.empty() && is_first) return;
+    // A tool that an address opens was opened from no run, so it leads back to the start page.
+    if (is_first) workspace.OpenScreen(Screen::kStart);
     // A view in someone's page shows what its author has chosen.
-    app::core::OpenLink(workspace, ui, link,
-                        {.is_for_student = !launch.Has("embedded"),
-                         .is_revisit = is_revisit,
-                         .downloaded_path = launch.downloaded_path});
+    (void)app::core::OpenLink(
+        workspace, ui, link.empty() ? "#" : link,
+        {.is_for_student = !launch.Has("embedded"), .is_address = true, .downloads = downloads});
 }
 
 void WebApp::Begin() {
-    // The address of a run in which the user has acted names only the script where it began.
-    const auto link = app::core::ParseLink(launch.link);
-    const bool is_resumed = (workspace.run().script().is_resumed || workspace.load_failure()) &&
-                            link.ok() &&
-                            link.value().opened_screen.value_or(Screen::kRun) == Screen::kRun;
-    if (!launch.link.empty() && !is_resumed) OpenLink(launch.link, launch.Has("revisit"));
     app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::shell::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
@@ -321,49 +334,32 @@ void WebApp::Begin() {
                                                   app::web::WebPlatform());
 }
 
-void WebApp::OpenView(const std::string& address, const std::string& suspended_state) {
-    const auto state = app::Json::parse(suspended_state, nullptr, false);
-    const bool resumes = state.is_object();
+void WebApp::OpenView(const std::string& address) {
+    const auto state = app::Json::parse(PassedText("suspended"), nullptr, false);
     is_embedded_view = true;
     const auto link = app::core::ParseLink(address);
     view_link = link.ok() ? link.value() : app::core::Link();
     ui = Remembered();
-    ui.settings.link_base_url = launch.base_url;
-    workspace = std::move(
-        app::core::StartWorkspace({.starts_afresh = true}, ui, app::core::AutosaveFolder())
-            .value());
-    if (resumes) (void)app::core::ApplySettings(state.value("settings", ""), ui);
-    if (resumes && state.contains("link")) {
-        // A reader gets back the solutions of the tasks that they have solved.
-        app::core::OpenLink(workspace, ui, state.value("link", ""),
-                            {.is_for_student = !ui.progress.places.empty(),
-                             .downloaded_path = launch.downloaded_path});
-    } else if (!address.empty()) {
-        OpenLink(address, false);
-    }
+    if (state.is_object()) (void)app::core::ApplySettings(state.value("settings", ""), ui);
+    workspace = FirstWorkspace(ui);
+    has_opened_entry = false;
+    OpenEntry(address);
     workspace.FinishWork();
-    if (address.empty() && !resumes) workspace.OpenScreen(Screen::kStart);
     view_start = app::core::CurrentStop(workspace.saved_run());
-    if (!resumes) return;
+    if (!state.is_object()) return;
     view_start = {state.value("start-page", std::size_t{0}),
                   state.value("start-us", raft::sim::Micros{0}),
                   state.value("start-moves", std::uint64_t{0})};
-    if (link.ok()) app::core::ApplyLinkAppearance(view_link, workspace, ui);
-    // A link has its own language and theme, which the reader may have changed since.
-    (void)app::core::ApplySettings(state.value("settings", ""), ui);
-    if (state.value("start-open", false)) workspace.OpenScreen(Screen::kStart);
 }
 
 std::string WebApp::SuspendView() {
     workspace.FinishWork();
-    app::Json state{{"start-page", view_start.page},
-                    {"start-us", view_start.at},
-                    {"start-moves", view_start.move_count},
-                    {"start-open", IsCourseScreen(workspace.place().screen)},
-                    {"settings", app::core::SettingsText(ui)}};
-    if (const auto link = LinkToCurrentState(workspace.saved_run()); link.ok())
-        state["link"] = FormatLink(link.value());
-    return app::ToJsonLine(state);
+    // The settings carry the sandbox, and the solutions of the tasks that the reader has solved.
+    app::core::NoteResumePoint(workspace, ui);
+    return app::ToJsonLine({{"start-page", view_start.page},
+                            {"start-us", view_start.at},
+                            {"start-moves", view_start.move_count},
+                            {"settings", app::core::SettingsText(ui)}});
 }
 
 }  // namespace
@@ -546,56 +542,88 @@ static bool ShowsPopup() {
     return !popups.empty() && popups.back().Window != nullptr && popups.back().Window->Active;
 }
 
-// The tools without an address that a reload opens again. The disk editor is not among them,
-// because it works on a moment of the run that is not saved.
-static constexpr Screen kReopenedTools[] = {Screen::kScenarios, Screen::kModelChecker,
-                                            Screen::kExperiments, Screen::kStateEditor};
-// Returns a number for the one of them that is on screen, or 0.
-EMSCRIPTEN_KEEPALIVE int shown_tool() {
-    const Screen screen = CurrentScreen();
-    return std::ranges::count(kReopenedTools, screen) > 0 ? static_cast<int>(screen) : 0;
-}
-// Opens the tool for which `shown_tool` has returned `number`, if any.
-EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
-    for (const Screen screen : kReopenedTools) {
-        if (static_cast<int>(screen) == number) web_app->workspace.OpenScreen(screen);
-    }
-}
-
-// Whether Back has something to close that has no entry in the browser's history: a menu, a dialog,
-// a tool without an address, a side run or a scene.
+// Whether Back has a menu or a dialog to close. These have no entry in the browser's history.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
-    const app::core::LessonPlayer& lesson = web_app->workspace.run().lesson();
-    const render::views::PlaceStack places = web_app->workspace.AllPlaces();
-    const Screen screen = places.back().screen;
-    const bool is_run_of_rules = places.size() > 1 && places.end()[-2].screen == Screen::kRules;
-    return screen > Screen::kRules || !web_app->ui.dialogs.empty() || ShowsPopup() ||
-           (screen == Screen::kRun && lesson.has_origin() && !is_run_of_rules);
+    return !web_app->ui.dialogs.empty() || ShowsPopup();
 }
-// Whether what is on screen was opened on top of something else, to which Escape returns.
-EMSCRIPTEN_KEEPALIVE bool has_origin() {
-    return web_app->workspace.AllPlaces().size() > 1 && CurrentScreen() != Screen::kStart;
-}
-// Closes the topmost of all these.
-EMSCRIPTEN_KEEPALIVE void close_top() {
+// Closes the topmost of them.
+EMSCRIPTEN_KEEPALIVE void close_overlay() {
     if (ShowsPopup()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else if (!web_app->ui.CloseTopDialog()) {
-        web_app->workspace.Apply(render::views::Return{});
+    } else {
+        web_app->ui.CloseTopDialog();
     }
     web_app->loop->Wake();
 }
 
-// Returns the result of `AddressOf`. Valid until another string is returned.
+// Returns the result of `AddressOf`. This and the next four are valid until another string is
+// returned.
 EMSCRIPTEN_KEEPALIVE const char* address() {
     web_app->returned_string = app::core::AddressOf(web_app->workspace, web_app->ui);
     return web_app->returned_string.c_str();
 }
 
-// Whether the screen still shows exactly what a link has opened.
-EMSCRIPTEN_KEEPALIVE bool is_as_linked() {
-    return web_app->workspace.saved_run().is_unchanged_since_link() ||
-           CurrentScreen() == Screen::kExperiments;
+// Returns the result of `PlaceName`.
+EMSCRIPTEN_KEEPALIVE const char* place_name() {
+    web_app->returned_string = app::core::PlaceName(web_app->workspace);
+    return web_app->returned_string.c_str();
+}
+
+// Returns where the user is, or "" if that is no place to return to.
+EMSCRIPTEN_KEEPALIVE const char* resume_point() {
+    const app::core::Workspace& workspace = web_app->workspace;
+    web_app->returned_string =
+        HasResumePoint(workspace) ? TextOf(ResumePointOf(workspace, web_app->ui)) : "";
+    return web_app->returned_string.c_str();
+}
+
+// Returns the tab's sandbox, or "" if it has not been loaded.
+EMSCRIPTEN_KEEPALIVE const char* sandbox_point() {
+    const auto point = web_app->workspace.SandboxPoint();
+    web_app->returned_string = point ? TextOf(*point) : "";
+    return web_app->returned_string.c_str();
+}
+
+// Returns the URLs that `open_entry` needs, one per line.
+EMSCRIPTEN_KEEPALIVE const char* urls_of_entry(const char* link) {
+    const app::core::ResumePoint point = web_app->PointOfEntry(link);
+    const auto parsed = app::core::ParseLink(link);
+    web_app->returned_string = point.runs.empty() && parsed.ok()
+                                   ? parsed.value().script_url
+                                   : raft::Join(UrlsToRestore(point, web_app->workspace), "\n");
+    return web_app->returned_string.c_str();
+}
+
+// Takes the text that is passed as "download". `status` is that of HTTP, or 0 if the request has
+// failed, or -1 if it has timed out.
+EMSCRIPTEN_KEEPALIVE void add_download(const char* url, int status) {
+    using raft::_;  // NOLINT(bugprone-reserved-identifier)
+    const std::string text = PassedText("download");
+    const raft::MsgId problem =
+        status < 0      ? _("cannot load {source}: its server did not answer in time")
+        : status == 0   ? _("cannot load {source}; check the URL, and that its server allows "
+                              "cross-origin requests (CORS)")
+        : status >= 300 ? _("cannot load {source}: its server answered with status {status}")
+        : text.empty()  ? _("cannot load {source}: the file is empty")
+                        : raft::MsgId();
+    app::Result<std::string> download = text;
+    if (!problem.empty()) {
+        download = app::Error{raft::FormatText(
+            problem, {{"source", std::string(url)}, {"status", std::to_string(status)}})};
+    }
+    web_app->downloads.insert_or_assign(url, std::move(download));
+}
+
+// See `WebApp::OpenEntry`.
+EMSCRIPTEN_KEEPALIVE void open_entry(const char* link) {
+    web_app->OpenEntry(link);
+    web_app->loop->Wake();
+}
+
+// Lets all input so far take effect, and queues the autosave of its actions.
+EMSCRIPTEN_KEEPALIVE void finish_input() {
+    web_app->loop->input_sequencer().Drain();
+    web_app->workspace.SettleRun();
 }
 
 // Whether the progress has changed since the last call of `merge_progress`.
@@ -649,12 +677,6 @@ EMSCRIPTEN_KEEPALIVE void focus(int has_focus) {
 // Saves now. Called when the page is hidden, since it may never be shown again.
 EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
-}
-
-// Returns `Settings::last_shown`. Valid until another string is returned.
-EMSCRIPTEN_KEEPALIVE const char* last_shown() {
-    web_app->returned_string = web_app->ui.settings.last_shown;
-    return web_app->returned_string.c_str();
 }
 
 // Whether the browser's database currently fails to keep the program's files.
@@ -733,17 +755,9 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     return web_app->returned_string.c_str();
 }
 
-// The page's URL has changed.
-EMSCRIPTEN_KEEPALIVE void open_link(const char* link, bool is_revisit) {
-    web_app->OpenLink(link, is_revisit);
-    web_app->loop->Wake();
-}
-
-// Opens the link of a <raftarium-view>. The file `suspended` is empty, or holds the result of
-// `suspend_view` for that link.
-EMSCRIPTEN_KEEPALIVE void open_view(const char* link, const char* suspended) {
-    const auto text = app::ReadWholeFile(suspended);
-    web_app->OpenView(link, text.ok() ? text.value() : "");
+// See `WebApp::OpenView`.
+EMSCRIPTEN_KEEPALIVE void open_view(const char* link) {
+    web_app->OpenView(link);
     web_app->loop->Wake();
     // Some panels are laid out from the previous frame, so run hidden frames before the first one.
     web_app->loop->input_sequencer().BeforePress();
@@ -787,7 +801,7 @@ EMSCRIPTEN_KEEPALIVE void dropped(const char* path) {
 
 int main(int argc, char** argv) {
     const auto argument = [&](int i) { return std::string(i < argc ? argv[i] : ""); };
-    web_app = new WebApp({argument(1), argument(2), argument(3), argument(4), argument(5)});
+    web_app = new WebApp({argument(1), argument(2)});
     web_app->Begin();
     return 0;
 }

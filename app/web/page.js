@@ -1,5 +1,5 @@
 // Connects the program to the browser: the canvas and its size, mouse and touch input, keys and
-// text, files, and the URL that selects what to open. Runs after load.js and shares its scope.
+// text, and files. Runs after load.js and shares its scope.
 'use strict';
 
 const textInput = document.querySelector('textarea');
@@ -58,7 +58,7 @@ function draw({keepsHtml = false} = {}) {
   if (!keepsHtml) updateHtml(program);
   updateTextFocus();
   updateLanguage();
-  updateAddress();
+  updateEntry();
   if (program._has_new_progress()) shareProgress();
   persistFiles();
   deliverDownloads();
@@ -447,81 +447,6 @@ async function deliverPng(path, png) {
 // to that dialog.
 canvas.addEventListener('touchend', event => event.cancelable && event.preventDefault());
 
-// ---- The address and the history ----
-//
-// The address names what is on screen (app/core/workspace/address.h). Each page of a lesson has an entry
-// in the history. Any other script has one for all its pages, and so has a lesson that was opened on
-// top of another run, so that Back returns as Escape does. The state of an entry has its `index`,
-// `isOwn` if the program has written its address, and the `tool` that covers what the address names.
-
-const keepsHistory = !embedded;
-let entryIndex = history.state?.index ?? 0;
-let firstEntryIndex = entryIndex;  // The last entry that was opened by its address.
-let shownAddress = null;  // The program's address for this entry; null while a link is being opened.
-
-// Returns the link in the address, with a script URL that is relative to the page resolved.
-function currentLink() {
-  const src = new URLSearchParams(location.hash.slice(1)).get('src');
-  const {href} = Object.assign(document.createElement('a'), {href: src});
-  return location.hash.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
-}
-const scriptUrlOf = link => new URLSearchParams(link.slice(1)).get('src');
-const fetchedUrl = scriptUrlOf(currentLink());
-
-function writeEntry(method, index, address, isOwn = true) {
-  try {
-    const state = {index, isOwn, tool: program._shown_tool()};
-    history[method](state, '', location.href.split('#')[0] + address.replace(/^#$/, ''));
-    entryIndex = index;
-  } catch {
-    // Browsers limit the rate of changes. The address is corrected at the next one.
-  }
-}
-
-function updateAddress() {
-  const address = keepsHistory && read('address');
-  if (!address) return;
-  const scriptOf = one => one.replace(/&(page|change)=.*/, '');
-  const isNewPlace = shownAddress !== null && address !== shownAddress &&
-      ((hasLayout('lesson') && !program._has_origin()) || scriptOf(address) !== scriptOf(shownAddress));
-  // Back can close something only if there is an earlier entry on this page.
-  const canClose = program._has_overlay() || (program._has_origin() && !address.match(/open=(rules|exam|learned)/));
-  if (isNewPlace || (entryIndex === 0 && canClose && navigator.userActivation?.hasBeenActive !== false)) {
-    writeEntry('pushState', entryIndex + 1, isNewPlace ? address : location.hash);
-  } else if (history.state?.isOwn ? address !== shownAddress : !program._is_as_linked()) {
-    writeEntry('replaceState', entryIndex, address);
-  } else if (history.state?.index === entryIndex && (history.state.tool ?? 0) !== program._shown_tool()) {
-    writeEntry('replaceState', entryIndex, location.hash, Boolean(history.state.isOwn));
-  }
-  shownAddress = address;
-}
-
-window.addEventListener('popstate', ({state}) => {
-  if (state?.index === entryIndex) return;
-  if (state?.index < entryIndex && isRunning && program._has_overlay()) {
-    program._close_top();
-    wake();
-    if (state.index > 0 || shownAddress !== (location.hash || '#')) return history.go(entryIndex - state.index);
-    return void (entryIndex = 0);
-  }
-  // Back returns to the origin as it was left, which its address alone would not restore.
-  const returns = state?.index === entryIndex - 1 && state.index >= firstEntryIndex && isRunning && program._has_origin();
-  // A link that was followed or typed has no state.
-  entryIndex = state?.index ?? entryIndex + 1;
-  if (!state && keepsHistory) history.replaceState({index: entryIndex}, '');
-  firstEntryIndex = returns ? firstEntryIndex : entryIndex;
-  const link = currentLink();
-  if (![null, fetchedUrl].includes(scriptUrlOf(link))) {
-    if (state) history.replaceState({...state, isOwn: false}, '');  // The link decides what is shown.
-    return location.reload();
-  }
-  shownAddress = null;
-  returns ? program._close_top() : call('open_link', link || '#', state?.isOwn ? 1 : 0);
-  if (keepsHistory && !returns && state?.tool) call('reopen_tool', state.tool);
-  wake();
-});
-if (keepsHistory && !history.state) history.replaceState({index: 0}, '');
-
 // ---- The progress that all tabs share ----
 //
 // It is in localStorage, because a write there is complete before the page can be reloaded. Two
@@ -586,15 +511,6 @@ function reportStorageFailure() {
          '浏览器存储没有响应，新的进度不会保存。之前保存的内容不受影响，可以打开新标签页再试。');
 }
 
-// What this tab shows, which a reload must show again whatever other tabs have done since. A new tab
-// does not show what an open one does.
-const kLastShownKey = 'raftarium last shown';
-const lastShown = () =>
-    tryStorage(() => sessionStorage.getItem(kLastShownKey)) ?? (store?.hasOtherTabs ? '0' : '');
-const rememberLastShown = () => tryStorage(() => sessionStorage.setItem(kLastShownKey, read('last_shown') || '0'));
-// The path and the text of the script that the user has opened last, since a reload empties /tmp.
-const kOpenedScriptKey = 'raftarium opened script';
-
 // Gives the program the stored files, and from now on follows its changes and those of other tabs.
 function mirrorFiles(FS) {
   const {rename, unlink} = FS;
@@ -614,7 +530,6 @@ function persistFiles() {
   if (changedPaths.size === 0 || !store) return;
   const paths = [...changedPaths];
   changedPaths.clear();
-  rememberLastShown();
   const {FS} = program;
   const contentsOf = path => FS.analyzePath(path).exists ? FS.readFile(path) : null;
   store.write(paths, contentsOf).then(() => setStorageFails(false), () => {
@@ -630,7 +545,7 @@ function leave() {
     for (let i = 0; i < 2 && drawsFrames && !canvas.hidden; ++i) program._draw_only();
     if (program._has_new_progress()) shareProgress();
     program._save_now();
-    if (store) rememberLastShown();
+    keepPoint();
   }
   persistFiles();
   store?.close();
@@ -673,14 +588,13 @@ async function openFiles(files) {
     // An unreadable file becomes an empty one, which the program then reports.
     return new Uint8Array(await file.arrayBuffer().catch(() => 0));
   }));
+  beforeInput();
   for (const path of opened) program.FS.unlink(path);
   opened = [];
   files.forEach((file, i) => {
     const name = file.name.replaceAll('/', '-');
     const prefix = opened.includes(`/tmp/${name}`) ? `${i + 1}-` : '';
     const path = `/tmp/${prefix}${name}`;
-    if (name.endsWith('.raft'))
-      tryStorage(() => sessionStorage.setItem(kOpenedScriptKey, JSON.stringify([path, new TextDecoder().decode(all[i])])));
     program.FS.writeFile(path, all[i], {canOwn: true});
     opened.push(path);
     call('dropped', path);
@@ -695,6 +609,9 @@ document.addEventListener('drop', event => {
 
 // ---- Screen readers and embedding pages ----
 
+// Gives the program a text in a file, since it may be too long for the stack.
+const kPassed = '/tmp/passed';
+const pass = ({FS}, name, text) => FS.writeFile(`${kPassed}/${name}`, text ?? '');
 const read = name => program.ccall(name, 'string', [], []);
 let done = '';
 
@@ -731,7 +648,6 @@ window.addEventListener('message', ({source, data}) => {
 
 // ---- Inside a <raftarium-view> ----
 
-const kSuspended = '/tmp/suspended.json';
 let isOnSlide = false;
 
 // Whether the embedding page handles this key. It steps the view with a clicker's keys, and a deck
@@ -744,10 +660,10 @@ function isForHost({key, shiftKey}, held) {
 }
 
 async function openView({link, script, suspended}) {
-  if (script) program.FS.writeFile(kFetched, script);
-  if (!script && program.FS.analyzePath(kFetched).exists) program.FS.unlink(kFetched);
-  program.FS.writeFile(kSuspended, suspended);
-  call('open_view', link, kSuspended);
+  if (script) addDownload(program, script);
+  pass(program, 'point', suspended?.point);
+  pass(program, 'suspended', suspended?.state);
+  call('open_view', link);
   await updateLanguage();
 }
 
@@ -785,7 +701,7 @@ const viewCalls = {
     return Boolean(program._step_view(forward ? 1 : 0));
   },
   save: () => ({
-    suspended: read('suspend_view'),
+    suspended: {state: read('suspend_view'), point: read('resume_point')},
     picture: takePicture(),
     size: shownSize,
   }),
@@ -896,7 +812,6 @@ function download(name, blob) {
 
 // ---- Startup ----
 
-const kFetched = '/tmp/fetched.raft';
 // In a sandbox, even reading `navigator.serviceWorker` throws.
 const offline = origin.startsWith('http') ? navigator.serviceWorker : undefined;
 
@@ -927,38 +842,39 @@ async function awaitStore(reading) {
   });
 }
 
-function prepare({FS, ENV}, script) {
+function prepare({FS, ENV}) {
   ENV.HOME = kHome;
   ENV.LANG = navigator.language.replace('-', '_') + '.UTF-8';
   FS.mkdirTree(ENV.HOME);
   FS.mkdir(kDownloads);
   FS.chdir(kDownloads);
-  if (script) FS.writeFile(kFetched, script);
+  FS.mkdir(kPassed);
+  pass({FS}, 'sandbox', storedSandbox());
   copySharedProgress(FS);
   mirrorFiles(FS);
-  const openedScript = tryStorage(() => JSON.parse(sessionStorage.getItem(kOpenedScriptKey)));
-  if (openedScript) mirrorFile(...openedScript);
 }
 
-function instantiate(compiled, script) {
+function instantiate(compiled) {
   return Raftarium({
     page,
-    preRun: [module => prepare(module, script)],
+    preRun: [prepare],
     instantiateWasm(imports, use) {
       WebAssembly.instantiate(compiled, imports).then(use, reportCrash);
     },
   });
 }
 
-function drawFirstFrame(module) {
+function callMain(module) {
   const likes = what => matchMedia(`(prefers-${what})`).matches;
-  const circumstances = (embedded ? 'embedded ' : '') + (history.state?.isOwn ? 'revisit ' : '') +
+  const circumstances = (embedded ? 'embedded ' : '') + (store?.hasOtherTabs ? 'other-tabs ' : '') +
                 (likes('color-scheme: dark') ? 'dark ' : '') +
                 (matchMedia('(pointer: coarse)').matches ? 'touch ' : '') +
                 (likes('reduced-motion: reduce') ? 'still' : '');
   const base = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
-  module.callMain([base, currentLink(), kFetched, circumstances, lastShown()]);
-  if (keepsHistory) module._reopen_tool(history.state?.tool ?? 0);
+  module.callMain([base, circumstances]);
+}
+
+function drawFirstFrame(module) {
   // The first frame decides the layout, and thereby the size of the canvas.
   for (let i = 0; i < 2; ++i) {
     fit(module);
@@ -991,15 +907,15 @@ async function start(nextPart, requestedTranslations) {
   const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
   const reading = embedded ? null : FileStore.read((path, contents) => store && mirrorFile?.(path, contents)).catch(() => null);
-  const script = fetchedUrl && await fetch(fetchedUrl)
-      .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await compiled;
   if (reading) await awaitStore(reading);
   // A returning visitor has all files cached, and may have chosen another language.
   const known = store?.files.size > 0 || kProgressKeys.some(storedText);
   translations = requestedTranslations ?? (known ? fetchTranslations() : null);
-  const module = await instantiate(await compiled, script);
+  const module = await instantiate(await compiled);
   installTranslations(module, await translations ?? await catalog);
+  callMain(module);
+  if (!hosted) await openFirstEntry(module);
   drawFirstFrame(module);
   run(module);
 }

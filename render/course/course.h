@@ -52,10 +52,11 @@ void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_
 // ---- Screens; `area` is the window below the top bar ----
 
 void DrawStartPage(const View& view, const Rect& area);
-// Clears the start page's search, unless the user has opened a result and can return to it.
-void ForgetStartPageSearch(const View& view);
+// Clears the searches and the model checker's question, unless the user can return to their screen.
+void ForgetInputOfClosedScreens(const View& view);
 void DrawMockExamScreen(const View& view, const Rect& area);
 void DrawTakeawaysScreen(const View& view, const Rect& area);
+void DrawFailureScreen(const View& view, const Rect& area);
 void DrawScenariosScreen(const View& view, const Rect& area);
 
 // Draws the dialog that lists recent work.

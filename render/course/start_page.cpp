@@ -488,13 +488,18 @@ void DescribeIntroduction(Form& form, const raft::course::ReviewOffer& review) {
                                  : app_state.narration.kind == RunKind::kCourseLesson &&
                                        app_state.narration.state == Narration::State::kEnded &&
                                        view.ui.progress.completed_ids.contains(id);
-    if (has_work && !is_only_result && !is_finished &&
-        (step.lesson == nullptr || id != step.lesson->id) &&
-        form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
-                  .icon = Icon::kPlay,
-                  .id = "resume"})) {
+    // At launch, this page may cover a tool or the exam.
+    if (app_state.covers_tool) {
+        if (form.Row({.title = ReturnLabel(view), .icon = Icon::kPlay, .id = "resume"}))
+            view.PostIntent(Return{});
+    } else if (has_work && !is_only_result && !is_finished &&
+               (step.lesson == nullptr || id != step.lesson->id) &&
+               form.Row(
+                   {.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
+                    .icon = Icon::kPlay,
+                    .id = "resume"})) {
         view.ViewState<LectureOrigin>() = {id, Screen::kStart};
-        view.Open(Screen::kRun);
+        view.PostIntent(Return{});
         // The panels would give the answer to a slide's question away.
         if (is_lecture && !app_state.narration.has_left_page())
             view.PostIntent(SetPresentMode{true});
@@ -652,9 +657,12 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
 
 }  // namespace
 
-void ForgetStartPageSearch(const View& view) {
-    if (!HasScreen(view.app_state.places, Screen::kStart))
-        view.ViewState<StartPage>().query.clear();
+void ForgetInputOfClosedScreens(const View& view) {
+    if (view.app_state.job_cluster != nullptr) return;  // A screen may be on its way back.
+    const PlaceStack& places = view.app_state.places;
+    if (!HasScreen(places, Screen::kStart)) view.ViewState<StartPage>().query.clear();
+    if (!HasScreen(places, Screen::kScenarios)) view.ui.scenario_query.clear();
+    if (!HasScreen(places, Screen::kModelChecker)) view.ui.model_checker = {};
 }
 
 void DrawStartPage(const View& view, const Rect& area) {
@@ -685,18 +693,22 @@ void DrawTakeawaysScreen(const View& view, const Rect& area) {
     ShowForm(view, {"takeaways", area, 720}, DescribeTakeaways);
 }
 
+void DrawFailureScreen(const View& view, const Rect& area) {
+    ShowForm(view, {"failure", area, 720}, [&](Form& form) {
+        const Failure& failure = view.app_state.failure;
+        form.Paragraph(failure.cause, {.ink = Ink::kBad, .is_announced = true});
+        if (failure.asks_for_file && form.Button(_("Open file…"), {.is_primary = true}))
+            Perform(view, Action::kOpen);
+    });
+}
+
 void DrawRecentWork(const View& view, Vec2 /*screen*/) {
     ShowDialog(view, {"###recent-work", _("Recent work"), 528, 460}, DescribeRecentWork);
 }
 
 void DrawScenariosScreen(const View& view, const Rect& area) {
-    struct Search {
-        std::string query{};
-    };
     ShowForm(view, {"scenarios", area, 960}, [&](Form& form) {
-        std::string& query = view.ViewState<Search>().query;
-        if (form.is_new()) query.clear();
-        if (DescribeSearch(form, query)) return;
+        if (DescribeSearch(form, view.ui.scenario_query)) return;
         DescribeFeaturedScenarios(form);
         for (const Topic& topic : view.app_state.topics) {
             if (!form.BeginFold({.title = topic.title,

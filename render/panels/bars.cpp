@@ -256,6 +256,8 @@ MsgId ToolTitle(Screen screen) {
             return _("Mock exam");
         case Screen::kTakeaways:
             return _("What you have learned", "in all lessons");
+        case Screen::kFailure:
+            return _("Cannot open");
         case Screen::kRules:
             return _("Change a rule");
         case Screen::kModelChecker:
@@ -282,6 +284,7 @@ Action CurrentSection(const View& view) {
     if (screen != Screen::kRun) return IsCourseScreen(screen) ? Action::kCourse : Action::kTools;
     if (kind == RunKind::kCounterexample) return Action::kTools;
     if (RecordsAnswers(kind) || kind == RunKind::kLecture) return Action::kCourse;
+    if (kind == RunKind::kOtherFreeRun) return Action::kOther;
     return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
 }
 

@@ -298,7 +298,7 @@ void LayOut(const View& view, Vec2 size) {
         .shows_caption = ui.caption_open || !ui.is_screenshot,
         .shows_suggestion = ui.settings.shows_suggestions && view.shows_controls &&
                             !view.cluster.is_read_only() && !has_timeline_lanes &&
-                            view.app_state.narration.kind == RunKind::kSandbox,
+                            IsFreeRun(view.app_state.narration.kind),
         .has_timeline_lanes = has_timeline_lanes,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
@@ -448,6 +448,8 @@ DrawView ScreenFunctionOf(Screen screen) {
             return DrawMockExamScreen;
         case Screen::kTakeaways:
             return DrawTakeawaysScreen;
+        case Screen::kFailure:
+            return DrawFailureScreen;
         case Screen::kRules:
             return DrawRulesScreen;
         case Screen::kScenarios:
@@ -638,7 +640,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     context.recording_canvas = context.ViewState<HtmlPage>().still_picture;
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
-    if (screen != Screen::kStart) ForgetStartPageSearch(context);
+    ForgetInputOfClosedScreens(context);
     // The start page's cluster has a menu of its own, which takes the keys even as it closes.
     const bool is_in_demo_menu = screen == Screen::kStart && ui.dialogs.empty() &&
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);

@@ -91,6 +91,12 @@ struct RecentItem {
 
 struct EditedPanel;
 
+// What `Screen::kFailure` says.
+struct Failure {
+    raft::LocalizedText cause{};
+    bool asks_for_file = false;  // Opening a file again is the remedy.
+};
+
 // The input of all views for one frame. Built in app/shell/view_input.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
@@ -184,7 +190,9 @@ struct AppState {
     // What undo and redo would affect, as a sentence; empty if nothing.
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
-    PlaceStack places{Place{}};            // Of all open runs.
+    Failure failure{};           // For `Screen::kFailure`.
+    PlaceStack places{Place{}};  // Of all open runs.
+    bool covers_tool = false;    // The place below is a screen other than the run, of the same run.
     std::optional<RunKind> origin_kind{};  // Of the run below the one on screen, if there is one.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.

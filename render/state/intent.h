@@ -140,10 +140,16 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
-// Shows the latest sandbox of this window or, if it has had none, plays the default cluster.
+// Shows the sandbox as it was left.
 struct OpenSandbox {};
 
-// Replaces the script on screen with a sandbox of this size, which has the same seed and options.
+// Gives the sandbox exactly these changes to Raft's rules, whether or not it is on screen.
+struct SetSandboxRules {
+    raft::BugSet changed_rules{};
+    bool operator==(const SetSandboxRules&) const = default;
+};
+
+// Replaces the script on screen with a cluster of this size, which has the same seed and options.
 struct ResizeCluster {
     std::uint32_t voter_count = 0;
 
@@ -210,8 +216,8 @@ struct Quit {};
 using WorkspaceIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetSpeed, OpenScenario, Restart,
-                 OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, PageRequest, GoToSlide,
-                 GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 OpenSandbox, SetSandboxRules, ResizeCluster, Return, ResumeRun, CancelJob,
+                 PageRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/core/runs/analyses.cpp) ----
 

@@ -15,6 +15,7 @@ Place Cover(Place& below, Screen screen) {
 }
 
 void OpenScreenIn(PlaceStack& places, Screen screen) {
+    if (places.back().screen == Screen::kStart) places.erase(places.begin(), places.end() - 1);
     const bool is_tool = screen != Screen::kRun && screen != Screen::kStart;
     const auto first_closed =
         is_tool ? std::ranges::find(places, screen, &Place::screen) : places.begin();

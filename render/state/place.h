@@ -23,17 +23,19 @@ enum class Screen : std::uint8_t {
     kStart,
     kMockExam,
     kTakeaways,  // "What you have learned".
+    kFailure,    // Why a link or a reload cannot show what it names.
     kRules,
+    kExperiments,  // This is the last one with an address of its own.
     kScenarios,
     kModelChecker,
-    kExperiments,
     kStateEditor,
     kDiskEditor  // The state editor, showing the disks of the run's cluster.
 };
 
 // Returns whether `screen` belongs to the course, and so has nothing to do with the run.
 [[nodiscard]] constexpr bool IsCourseScreen(Screen screen) {
-    return screen == Screen::kStart || screen == Screen::kMockExam || screen == Screen::kTakeaways;
+    return screen == Screen::kStart || screen == Screen::kMockExam ||
+           screen == Screen::kTakeaways || screen == Screen::kFailure;
 }
 
 // The settings that a return to a place brings back.
@@ -62,7 +64,8 @@ using PlaceStack = std::vector<Place>;
 // Returns a place that shows `screen` on top of `below`.
 [[nodiscard]] Place Cover(Place& below, Screen screen);
 // These two take the places of one run. A tool or the exam goes on top, but is never open twice.
-// The run and the start page close all tools.
+// The run and the start page close all tools. At launch, the start page is on top of the places
+// that were restored, and any screen that is opened from it closes them.
 void OpenScreenIn(PlaceStack& places, Screen screen);
 // Closes a tool, the exam or the start page. Returns false if the run is on screen.
 bool CloseScreenIn(PlaceStack& places);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,15 @@
 namespace render::views {
 
 enum class ViewKind : std::uint8_t;  // Defined in render/state/view_kinds.h.
+
+// A setting that a link has replaced. While it has the link's value, the user's own is saved.
+template <class Value>
+struct LinkedSetting {
+    Value linked{};
+    Value own{};
+
+    bool operator==(const LinkedSetting&) const = default;
+};
 
 struct Settings {
     // ---- Appearance and input ----
@@ -39,11 +49,20 @@ struct Settings {
     // Where the user has dragged the servers: by slot, as fractions of the stage. Empty for a ring.
     std::vector<Vec2> custom_server_positions{};
 
+    // ---- The look of a link, until the user changes it ----
+
+    std::optional<LinkedSetting<raft::Language>> linked_language{};
+    std::optional<LinkedSetting<ThemeKind>> linked_theme{};
+    std::optional<LinkedSetting<ViewKind>> linked_stage_view{};
+
     // ---- The next launch ----
 
     bool show_start_page_at_launch = true;  // Unless a file is given.
-    std::string last_shown{};               // What it resumes; see app/core/workspace/start.h.
-    Vec2 window_size{};                     // In logical pixels; 0x0 for the default.
+    // Where the user was, and the latest sandbox; see app/core/workspace/resume_point.h. They are
+    // apart, because another window may have used the sandbox since.
+    std::string resume_point{};
+    std::string sandbox_point{};
+    Vec2 window_size{};  // In logical pixels; 0x0 for the default.
     bool is_window_maximized = false;
     std::string slide_monitor_name{};  // Where the last swap has put the slide; empty before one.
 
@@ -59,6 +78,13 @@ struct Settings {
     bool figure_uses_serif = false;
     std::string figure_extension = ".pdf";
     std::string clip_extension = ".gif";
+
+    bool operator==(const Settings&) const = default;
 };
+
+// Makes each linked setting that the user has changed their own.
+void ForgetChangedLinkLook(Settings& settings);
+// Returns the settings as they are saved.
+[[nodiscard]] Settings WithoutLinkLook(Settings settings);
 
 }  // namespace render::views

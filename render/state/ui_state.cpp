@@ -32,6 +32,27 @@ std::optional<Dialog> UiState::top_dialog() const {
     return dialogs.empty() ? std::nullopt : std::optional(dialogs.back());
 }
 
+void ForgetChangedLinkLook(Settings& settings) {
+    const auto forget_if_changed = [](auto& setting, auto value) {
+        if (setting && setting->linked != value) setting.reset();
+    };
+    forget_if_changed(settings.linked_language, settings.language);
+    forget_if_changed(settings.linked_theme, settings.theme);
+    forget_if_changed(settings.linked_stage_view, settings.stage_view);
+}
+
+Settings WithoutLinkLook(Settings settings) {
+    ForgetChangedLinkLook(settings);
+    if (settings.linked_language) settings.language = settings.linked_language->own;
+    if (settings.linked_theme) settings.theme = settings.linked_theme->own;
+    if (const auto& stage = settings.linked_stage_view) {
+        // `PutOnStage` has swapped the two.
+        if (settings.dock_view == stage->own) settings.dock_view = stage->linked;
+        settings.stage_view = stage->own;
+    }
+    return settings;
+}
+
 ViewKind UpperSideView(const UiState& ui) {
     // Present mode has no tabs, so the rules take the place of the logs.
     if (ui.layout.is_presentation && ui.settings.dock_view == ViewById("rules") &&
@@ -107,8 +128,8 @@ struct UiIntentHandler {
         ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
+        if (!open.query_text.empty()) ui.model_checker = {open.query_text};
         OpenTool(Screen::kModelChecker);
-        ui.pending_intents.Put(open);
     }
     void operator()(ReconstructCluster reconstruct) const {
         OpenTool(Screen::kStateEditor);

@@ -17,6 +17,7 @@
 #include "raft/course/help/glossary.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/monitors/goal.h"
+#include "raft/verify/model_check/bounds.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/state/picture_view.h"
@@ -114,6 +115,13 @@ struct BareLayout {
     bool is_interactive = false;  // A link's bare view: keys, context menus and dialogs still work.
 };
 
+struct ModelCheckerInput {
+    std::string question{};                        // Empty: an example.
+    std::optional<raft::verify::Bounds> bounds{};  // Unless they are those of the question.
+
+    bool operator==(const ModelCheckerInput&) const = default;
+};
+
 // The state of the window's video recording. `kSaving`: it has stopped, and is still being encoded.
 enum class Recording : std::uint8_t { kOff, kOn, kSaving };
 
@@ -175,10 +183,12 @@ struct UiState {
     bool lists_events = false;        // The Events view lists events instead of milestones.
     bool shows_minor_events = false;  // It lists all events, even minor ones.
 
-    // ---- The input of tools, which links and the analyses need too ----
+    // ---- The input of tools, which links, the analyses and a reload need too ----
 
     std::string experiment_arguments = "failover";  // As for the `experiment` command.
     raft::BugSet changed_rules{};                   // On the screen of rules.
+    ModelCheckerInput model_checker{};
+    std::string scenario_query{};  // The search in the list of scenarios.
 
     // ---- The window, which the app keeps in step with these ----
 

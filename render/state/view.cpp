@@ -160,6 +160,8 @@ MsgId ReturnLabel(const View& view) {
             return _("Back to the exam");
         case Screen::kTakeaways:
             return _("Back to what you have learned");
+        case Screen::kFailure:
+            return _("Back");
         case Screen::kRules:
             return _("Back to the rules");
         case Screen::kExperiments:
@@ -179,6 +181,7 @@ MsgId ReturnLabel(const View& view) {
     const RunKind kind =
         leaves_run ? view.app_state.origin_kind.value_or(narration.kind) : narration.kind;
     if (kind == RunKind::kSandbox) return _("Back to the sandbox");
+    if (kind == RunKind::kOtherFreeRun) return _("Back to your run");
     if (kind == RunKind::kCounterexample) return _("Back to the counterexample");
     if (kind == RunKind::kExercise) return _("Back to the exercise");
     if (HasLessonLayout(kind)) return _("Back to the lesson");

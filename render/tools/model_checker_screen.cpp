@@ -24,8 +24,8 @@ constexpr const char* kExampleQuestion = "two leaders";
 
 struct SearchState {
     std::string field_text{};
-    std::string question{};
-    raft::verify::Bounds bounds{};
+    ModelCheckerInput asked{};
+    raft::verify::Bounds bounds{};                                 // As the sliders show them.
     std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Null until one is asked.
     raft::sim::EventId last_event_at_query = 0;
 };
@@ -36,14 +36,12 @@ class ModelCheckerScreen {
 
     void Describe() {
         const ModelCheckJob* const job = view_.app_state.analyses.model_check;
-        const auto open = view_.ui.pending_intents.Take<OpenModelChecker>();
-        if (open && !open->query_text.empty()) {
-            Ask(open->query_text);
-        } else if (state_.query == nullptr || (form_.is_new() && job == nullptr)) {
-            Ask(kExampleQuestion);
-        } else if (state_.last_event_at_query != view_.cluster.last_event()) {
-            Ask(state_.question, true);
-        }
+        ModelCheckerInput& input = view_.ui.model_checker;
+        if (input.question.empty()) input.question = kExampleQuestion;
+        if (input != state_.asked || state_.query == nullptr ||
+            (form_.is_new() && job == nullptr) ||
+            state_.last_event_at_query != view_.cluster.last_event())
+            Ask(input.question, input.bounds);
         form_.Split({0, 400});
         AddQuestion();
         if (job != nullptr) AddAnswer(*job);
@@ -56,13 +54,12 @@ class ModelCheckerScreen {
     }
 
   private:
-    void Ask(std::string text, bool keep_bounds = false) {
+    void Ask(std::string text, std::optional<raft::verify::Bounds> bounds = {}) {
         if (const std::optional<raft::Bug> bug = raft::verify::BugOfQuery(text))
             return view_.PostIntent(ShowRules::With(*bug));
         raft::verify::ModelCheckQuery query = raft::verify::QueryOfText(text, view_.cluster);
-        if (keep_bounds) query.bounds = state_.bounds;
-        state_.bounds = query.bounds;
-        state_.question = text;
+        state_.bounds = query.bounds = bounds.value_or(query.bounds);
+        state_.asked = view_.ui.model_checker = {text, bounds};
         state_.last_event_at_query = view_.cluster.last_event();
         state_.field_text = std::move(text);
         state_.query = std::make_shared<raft::verify::ModelCheckQuery>(std::move(query));
@@ -72,7 +69,7 @@ class ModelCheckerScreen {
     }
 
     void AddQuery(const std::string& text, const FormText& label) {
-        if (form_.Choice(ChoiceKind::kOneOf, label, text == state_.question)) Ask(text);
+        if (form_.Choice(ChoiceKind::kOneOf, label, text == state_.asked.question)) Ask(text);
     }
 
     void AddQuestion() {
@@ -119,7 +116,7 @@ class ModelCheckerScreen {
                              view_.cluster.violations().empty() &&
                              (!counterexample || counterexample->violation_descriptions.empty());
         if (is_safe && job.answer() == ModelCheckJob::Answer::kYes &&
-            raft::Trim(state_.question) == "two leaders") {
+            raft::Trim(state_.asked.question) == "two leaders") {
             form_.Paragraph(
                 _("Raft allows two leaders of different terms: the older one has not yet heard of "
                   "the later term. Election Safety forbids only two leaders in one term."));
@@ -160,7 +157,7 @@ class ModelCheckerScreen {
             if (!move) continue;
             limit = static_cast<std::uint32_t>(move->step);
             if (move->is_final && limit != state_.query->bounds.*spec.field)
-                Ask(state_.question, true);
+                Ask(state_.asked.question, state_.bounds);
         }
         form_.EndFold();
     }

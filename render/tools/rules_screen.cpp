@@ -417,33 +417,19 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     for (const raft::Bug bug : bugs) form.Note(raft::sim::DescribeSightings(bug));
 }
 
-// Changes the rules of the run on screen if it can, and otherwise starts a new one.
-void UseRulesInSandbox(const View& view) {
-    const raft::BugSet& bugs = view.ui.changed_rules;
-    const raft::BugSet& old_bugs = view.cluster.options().node.bugs;
-    const std::size_t size = view.cluster.servers().size();
-    const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
-    if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
-        view.Open(Screen::kRun);
-        // The old ones go first, since a new one may be an alternative to them.
-        for (const raft::Bug bug : old_bugs.List()) {
-            if (!bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, false});
-        }
-        for (const raft::Bug bug : bugs.List()) {
-            if (!old_bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, true});
-        }
-        return;
-    }
-    std::string script = "cluster 5\n";
-    for (const raft::Bug bug : bugs.List()) script += Print(raft::sim::SetBug{bug, true}) + "\n";
-    view.PostIntent(OpenState{.script_text = script, .starts_playback = true});
-}
-
-// Whether the user is playing with a cluster that has changed rules.
-bool HasChangedOwnRun(const View& view) {
+// Restores the rules of the sandbox. If the user was playing with a cluster that has changed rules,
+// it restores those too, and returns to it.
+void RestoreRaft(const View& view) {
+    view.ui.changed_rules = {};
+    view.PostIntent(SetSandboxRules{});
     const Narration& narration = view.app_state.narration;
-    return narration.state == Narration::State::kInactive &&
-           narration.kind != RunKind::kCounterexample && !view.cluster.options().node.bugs.empty();
+    const raft::BugSet& bugs = view.cluster.options().node.bugs;
+    if (narration.state != Narration::State::kInactive ||
+        narration.kind == RunKind::kCounterexample || bugs.empty())
+        return;
+    view.Open(Screen::kRun);
+    if (narration.kind == RunKind::kSandbox) return;
+    for (const raft::Bug bug : bugs.List()) view.Do(raft::sim::SetBug{bug, false});
 }
 
 void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) {
@@ -472,12 +458,14 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
             form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
             state.is_large = !state.is_large;
         if (state.is_large) return;
-        if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
+        if (form.Button(_("Use in sandbox"))) {
+            view.PostIntent(OpenSandbox{});
+            view.PostIntent(SetSandboxRules{view.ui.changed_rules});
+        }
         if (form.Button(_("Restore Raft"))) {
-            view.ui.changed_rules = {};
+            RestoreRaft(view);
             state.combines = false;
             state.replaced_rules = {};
-            if (HasChangedOwnRun(view)) UseRulesInSandbox(view);
         }
     }
     if (form.Button(_("Print"))) PrintRules(view);

@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/core/scripts/link.h"
 #include "app/core/storage/settings_file.h"
 #include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
@@ -133,13 +134,15 @@ std::string NameOf(views::Screen screen) {
 Json OutcomeOfLink(const std::string& text, const fs::path& release) {
     const auto link = core::ParseLink(text);
     if (!link.ok()) return {{"error", link.error().english()}};
-    const std::string download =
-        raft::ReplaceAll(link.value().script_url, "https://example.org", release.string());
+    const std::string& url = link.value().script_url;
+    const auto download =
+        ReadWholeFile(raft::ReplaceAll(url, "https://example.org", release.string()));
     core::Workspace workspace(core::SandboxScript());
     views::UiState ui;
-    core::OpenLink(workspace, ui, text, {.is_for_student = true, .downloaded_path = download});
+    const auto opened = core::OpenLink(workspace, ui, text,
+                                       {.is_for_student = true, .downloads = {{url, download}}});
     workspace.FinishWork();
-    if (!ui.toast_text.empty()) return {{"error", ui.toast_text}};
+    if (!opened.ok()) return {{"error", opened.error().english()}};
     const views::Screen screen = workspace.place().screen;
     Json outcome{{"screen", NameOf(screen)},
                  {"language", raft::CodeOf(ui.settings.language)},
@@ -161,9 +164,10 @@ Json OutcomeOfLink(const std::string& text, const fs::path& release) {
 Json PlacesOf(const raft::course::StudentProgress& progress) {
     // The manual's lesson stands for a lecturer's. The browser's profiles had it at this address.
     const std::string own_path = "tests/released/8290b5bb/manual/my-lesson.raft";
+    const std::string own_url = "http://127.0.0.1:8123/raft/my-lesson.raft";
     std::vector<std::pair<std::string, std::string>> lessons{
         {"own file", own_path},
-        {"own address", "#src=http://127.0.0.1:8123/raft/my-lesson.raft"},
+        {"own address", "#src=" + own_url},
         {"own link", core::FormatLink({.embedded_script = ReadWholeFile(own_path).value()})}};
     for (const core::Scenario& scenario : core::Scenarios()) {
         if (!scenario.lesson_number.empty()) lessons.emplace_back(scenario.id, scenario.id);
@@ -174,8 +178,9 @@ Json PlacesOf(const raft::course::StudentProgress& progress) {
         workspace.NarrateLaterScripts();
         views::UiState ui{.progress = progress};
         if (core::IsLink(source)) {
-            core::OpenLink(workspace, ui, source,
-                           {.is_for_student = true, .downloaded_path = own_path});
+            (void)core::OpenLink(
+                workspace, ui, source,
+                {.is_for_student = true, .downloads = {{own_url, ReadWholeFile(own_path)}}});
         } else {
             workspace.Open(views::OpenScenario{source}, progress);
         }
@@ -237,7 +242,8 @@ Json OutcomeOfProfile(const fs::path& profile) {
     CHECK(core::ApplySettings(core::SettingsText(stored), ui).empty());
 
     Json settings = Json::parse(core::SettingsText(ui));
-    for (const char* const key : {"format", "progress", "last-shown"}) settings.erase(key);
+    for (const char* const key : {"format", "progress", "resume-point", "sandbox"})
+        settings.erase(key);
     auto started = core::StartWorkspace({}, ui, copy.autosave_folder());
     started.value().FinishWork();
     const core::Run& resumed = started.value().run();

@@ -43,8 +43,8 @@ struct Tab {
             workspace.Apply(views::PageRequest{});
         driver.DrawFrame(0);
     }
-    void Open(const std::string& link, bool is_revisit = false) {
-        core::OpenLink(workspace, ui, link, {.is_for_student = true, .is_revisit = is_revisit});
+    void Open(const std::string& link) {
+        REQUIRE(core::OpenLink(workspace, ui, link, {.is_for_student = true}).ok());
         Settle();
     }
     void Do(const views::WorkspaceIntent& intent) {
@@ -80,7 +80,7 @@ TEST_CASE("address: each page has one, which leads back to it in any order") {
         for (std::size_t i = 0; i < pages.size(); ++i) {
             if (i % 7 == 3) tab.Open("#open=sandbox");
             const auto& wanted = pages[i * 11 % pages.size()];
-            tab.Open(wanted.first, /*is_revisit=*/true);
+            tab.Open(wanted.first);
             CHECK(page() == wanted);
         }
     }
@@ -92,7 +92,7 @@ TEST_CASE("address: the start page, the exam and the rules leave the run alone")
     tab.Do(views::RunCommandText{"crash S2"});
     for (const char* const address :
          {"#", "#open=exam", "#open=rules", "#figure-8&page=2", "#open=sandbox"}) {
-        tab.Open(address, /*is_revisit=*/true);
+        tab.Open(address);
         CHECK(tab.Address() == address);
     }
     CHECK_FALSE(tab.workspace.saved_run().cluster().servers()[1].up());
@@ -140,14 +140,16 @@ TEST_CASE("address: an answer on the page that it names moves the student's plac
     CHECK(tab.ui.progress.CurrentLesson() == kLessonId);
 }
 
-TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too many in its task") {
+TEST_CASE(
+    "address: a lesson from a file has that of the start page, and survives an Undo too many in "
+    "its task") {
     Tab tab;
     tab.Open("#figure-8");
     const std::string_view text = *core::FindScenario(kLessonId);
     tab.workspace.Open(core::OpenScriptText("homework.raft", text));
     tab.workspace.run().GoToPage(9);
     REQUIRE(tab.workspace.saved_run().lesson().lesson_runner().waits_for_action());
-    tab.Open(tab.Address(), /*is_revisit=*/true);
+    CHECK(tab.Address() == "#");
     for (const char* const command : {"crash S1", "undo", "undo"})
         tab.Do(views::RunCommandText{command});
     CHECK(tab.workspace.saved_run().narration().page == 9);

@@ -128,6 +128,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
 
 TEST_CASE("classroom: the sandbox is as it was left for a lesson, with its Undo") {
     Classroom room("first-election", 1);
+    room.workspace.Apply(views::OpenSandbox{});
     for (const char* line : {"cluster 3", "crash S2"})
         room.workspace.Apply(views::RunCommandText{line});
     room.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});

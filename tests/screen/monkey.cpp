@@ -365,7 +365,8 @@ void Trial::Do(const Input& input) {
 // As at the next start of the program.
 void Trial::OpenAgain() {
     if (reads_ && !HasAutosave(workspace_.open_script())) {
-        ui_.settings.last_shown = LastShownOf(workspace_);
+        NoteResumePoint(workspace_, ui_);
+        ui_.settings.show_start_page_at_launch = false;
         workspace_ = std::move(core::StartWorkspace({}, ui_, "").value());
         return;
     }

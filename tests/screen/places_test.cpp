@@ -44,9 +44,14 @@ class Program {
 
     // Quits, if it is running, and starts again.
     void Start() {
-        if (workspace) workspace->Flush();
+        if (workspace) {
+            workspace->Flush();
+            NoteResumePoint(*workspace, ui);
+        }
         ui = {.settings = {.reduced_motion = true,
-                           .last_shown = workspace ? LastShownOf(*workspace) : ""},
+                           .show_start_page_at_launch = false,
+                           .resume_point = ui.settings.resume_point,
+                           .sandbox_point = ui.settings.sandbox_point},
               .progress = ui.progress};
         driver.reset();
         workspace.emplace(
@@ -283,16 +288,18 @@ TEST_CASE("places: Start over is silent, and Recent work has the run, also after
     CHECK(program.run().cluster().servers()[1].up());
 }
 
-TEST_CASE("places: no sandbox leads back to another") {
+TEST_CASE("places: a new cluster in place of a scenario still leads back to the sandbox") {
     for (const views::WorkspaceIntent& intent : std::vector<views::WorkspaceIntent>{
-             views::OpenSandbox{}, views::ResizeCluster{3}, views::RunCommandText{"cluster 3"}}) {
+             views::ResizeCluster{3}, views::RunCommandText{"cluster 3"}}) {
         Program program;
         program.Do(views::OpenSandbox{});
         program.Do(views::RunCommandText{"crash S2"});
         program.Do(views::OpenScenario{.path = "leader-crash", .is_on_top = true});
         REQUIRE(FindFrameText("Backtothesandbox"));
         program.Do(intent);
-        CHECK(program.run().script().kind == RunKind::kSandbox);
+        CHECK(program.run().script().kind == RunKind::kOtherFreeRun);
+        program.Click("Back to the sandbox");
+        CHECK_FALSE(program.run().cluster().servers()[1].up());
         CHECK_FALSE(FindFrameText("Backtothesandbox"));
         CHECK(program.workspace->autosaves().List().size() == 1);
     }
@@ -601,7 +608,7 @@ TEST_CASE("places: on the start page, Tools does not speak of the lesson that wa
 
 TEST_CASE("places: a clicker's Escape does not close a lecture that was opened from the sandbox") {
     Program program;
-    program.Do(views::RunCommandText{"cluster 3"});
+    program.Do(views::OpenSandbox{});
     program.Do(views::OpenScenario{.path = "lecture-1", .is_on_top = true});
     for (int round = 0; round < 3; ++round) {
         program.Press(ImGuiKey_Escape);
@@ -629,8 +636,7 @@ TEST_CASE(
     }
     CHECK(rules == "#open=rules&change=always-truncate");
     Program program;
-    core::OpenLink(*program.workspace, program.ui, address,
-                   {.is_for_student = true, .is_revisit = true});
+    (void)core::OpenLink(*program.workspace, program.ui, address, {.is_for_student = true});
     program.Settle();
     CHECK(ContentOf(program.run()) == content);
     CHECK(core::AddressOf(*program.workspace, program.ui) == address);
@@ -804,7 +810,7 @@ TEST_CASE("places: a dialog from the palette returns to the tool") {
 
 TEST_CASE("places: the main view of a link stays after its tool is closed") {
     Program program;
-    core::OpenLink(*program.workspace, program.ui, "#open=rules&stage=logs");
+    (void)core::OpenLink(*program.workspace, program.ui, "#open=rules&stage=logs");
     program.Settle();
     program.Press(ImGuiKey_Escape);
     CHECK(program.ui.settings.stage_view == views::ViewById("logs"));
@@ -844,8 +850,8 @@ TEST_CASE("places: the address of a slide leads from the exam back to Present mo
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{5});
     program.Search("Mock exam");
-    core::OpenLink(*program.workspace, program.ui, "#lecture-1&page=5",
-                   {.is_for_student = true, .is_revisit = true});
+    (void)core::OpenLink(*program.workspace, program.ui, "#lecture-1&page=5",
+                         {.is_for_student = true});
     program.Settle();
     CHECK(program.workspace->place().in_present_mode);
 }

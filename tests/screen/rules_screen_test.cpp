@@ -217,6 +217,10 @@ TEST_CASE("rules page: no slide of a large answer has overlapping text") {
 
 TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quorum needs them") {
     RulesFixture fixture;
+    fixture.workspace.Apply(views::OpenSandbox{});
+    fixture.workspace.Apply(views::ResizeCluster{3});
+    fixture.workspace.OpenScreen(views::Screen::kRules);
+    fixture.Settle();
     fixture.LetLongerLogWin();
     fixture.Click("Useinsandbox");
     CHECK(fixture.workspace.saved_run().cluster().options().node.bugs.List() ==

@@ -91,7 +91,8 @@ struct Window {
     void Relaunch() {
         workspace.autosaves().UseFolder(folder.autosave_folder());
         workspace.Flush();
-        ui.settings.last_shown = LastShownOf(workspace);
+        NoteResumePoint(workspace, ui);
+        ui.settings.show_start_page_at_launch = false;
         workspace = std::move(core::StartWorkspace({}, ui, folder.autosave_folder()).value());
         Settle();
     }
@@ -187,7 +188,7 @@ TEST_CASE("saving: it refuses the name of a file that a person has written, and 
     CHECK(window.folder.Read("a.raft") == kTwoSlides);
 }
 
-TEST_CASE("saving: a saved run is listed by its name, and reopens in the sandbox") {
+TEST_CASE("saving: a saved run is listed by its name, and reopens beside the sandbox") {
     Window window;
     window.Do("crash S1");
     window.OpenDialog(Dialog::kRecentWork);
@@ -198,7 +199,7 @@ TEST_CASE("saving: a saved run is listed by its name, and reopens in the sandbox
     window.OpenDialog(Dialog::kRecentWork);
     CHECK(FindFrameText("demo.raft"));
     window.workspace.Apply(views::OpenScenario{"demo.raft"});
-    CHECK(window.workspace.run().script().kind == core::RunKind::kSandbox);
+    CHECK(window.workspace.run().script().kind == core::RunKind::kOtherFreeRun);
 }
 
 TEST_CASE("quitting: a run that autosave keeps needs no question") {

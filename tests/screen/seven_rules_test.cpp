@@ -94,7 +94,7 @@ class Model {
         WriteByHand("lecture.raft", LectureText(lecture_version_));
         WriteByHand("lesson.raft", LessonText());
         for (Window& window : windows_) {
-            Start(window, "");
+            Start(window, {});
             NewSandbox(window);
         }
     }
@@ -120,11 +120,13 @@ class Model {
   private:
     // ---- The program ----
 
-    void Start(Window& window, const std::string& last_shown) {
+    void Start(Window& window, const views::Settings& left) {
         window.workspace.reset();
         window.ui = {};
         window.settings.emplace(folder_.At("settings.json")).Load(window.ui);
-        window.ui.settings.last_shown = last_shown;
+        window.ui.settings.show_start_page_at_launch = false;
+        window.ui.settings.resume_point = left.resume_point;
+        window.ui.settings.sandbox_point = left.sandbox_point;
         window.workspace =
             std::move(core::StartWorkspace({}, window.ui, folder_.autosave_folder()).value());
         window.written_ids.clear();
@@ -318,7 +320,7 @@ class Model {
         const std::string name = AnyName();
         if (!files_.contains(name) || files_[name].written_text) return;
         Do(window, views::OpenScenario{folder_.At(name)});
-        REQUIRE(window.workspace->run().script().kind == core::RunKind::kSandbox);
+        REQUIRE(window.workspace->run().script().kind == core::RunKind::kOtherFreeRun);
         window.workspace->run().history().Go(core::EndOfRun(window.workspace->run().history()));
         Show(window, Screen::kSandbox,
              {.keys = files_[name].keys, .file = name, .file_text = files_[name].saved_text});
@@ -354,20 +356,25 @@ class Model {
 
     // The window starts again as a tab that is reloaded.
     void Kill(Window& window) {
-        const std::string last_shown = LastShownOf(*window.workspace);
+        NoteResumePoint(*window.workspace, window.ui);
+        const views::Settings left = window.ui.settings;
         // An action in the last moment may be lost, but must damage nothing.
         if (window.screen != Screen::kLesson) Do(window, views::RunCommandText{"put lost 1"});
-        Start(window, last_shown);
+        Start(window, left);
         counts["was killed"] += 1;
-        if (window.screen == Screen::kSandbox && entries_.contains(window.run.id))
-            return ShowEntry(window, window.run.id);
-        if (window.screen == Screen::kSandbox || window.screen == Screen::kLesson || has_mistake_) {
-            Do(window, views::ResolveDamagedFile{false});
-            Do(window, views::OpenScenario{core::kDefaultScenario});
-            return NewSandbox(window);
-        }
+        window.run.undo_count = 0;
+        ModelRun& run = window.run;
+        // Another window may have replaced its entry, or a person its file.
+        if (!entries_.contains(run.id) ||
+            (files_.contains(run.file) && files_[run.file].written_text))
+            run.file.clear();
+        const bool is_on_lecture =
+            window.screen == Screen::kSlide || window.screen == Screen::kDetour;
         window.lecture_version = lecture_version_;
-        Show(window, Screen::kSlide);
+        if (is_on_lecture ? !has_mistake_ : entries_.contains(run.id)) return;
+        Do(window, views::ResolveDamagedFile{false});
+        Do(window, views::OpenScenario{core::kDefaultScenario});
+        NewSandbox(window);
     }
 
     // ---- The comparison ----

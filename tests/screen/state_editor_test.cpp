@@ -114,7 +114,7 @@ TEST_CASE("state editor: the table survives a restart") {
     CHECK(core::ApplySettings(settings, fixture.ui).empty());
     fixture.Open();
     fixture.Click("Copylink");
-    core::OpenLink(fixture.workspace, fixture.ui, clipboard);
+    REQUIRE(core::OpenLink(fixture.workspace, fixture.ui, clipboard).ok());
     fixture.Settle();
     CHECK(FindFrameText("P1Candidate"));
     CHECK(FindFrameText("P5Follower"));
@@ -171,7 +171,7 @@ TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     CHECK(fixture.workspace.place().screen == views::Screen::kStateEditor);
     const std::size_t begin = clipboard.find('#');
     REQUIRE(begin != std::string::npos);
-    core::OpenLink(fixture.workspace, fixture.ui, clipboard);
+    REQUIRE(core::OpenLink(fixture.workspace, fixture.ui, clipboard).ok());
     fixture.Settle();
     CHECK(FindFrameText("P2Candidate"));
     CHECK(FindFrameText("P5Follower"));

@@ -51,7 +51,7 @@ fail() {
     echo "$1"
     echo "--- the newest autosave:"
     cat "$(saved)"
-    grep -s '"last-shown"' "$settings"
+    grep -s '"resume-point"' "$settings"
     echo "--- what the program said:"
     cat "$folder/err" 2>/dev/null
     picture failed
@@ -121,7 +121,11 @@ read_to_end() {
 kept() { grep -qE "$1" "$(saved)"; }
 # shows_page PAGE SCRIPT : the settings name this page of this script as the one on screen. The page is 0
 # after the last one.
-shows_page() { grep -qE "\"last-shown\": \"[0-9]+ $1 (.*/)?$2\"" "$settings"; }
+shows_page() {
+    local page=$1
+    [ "$page" != 0 ] || page=1000000
+    grep -s '"resume-point"' "$settings" | tr -d '\\' | grep -qE "\"page\":$page,\"source\":\"([^\"]*/)?$2\""
+}
 # Prints the script on standard input after its checksum (FNV-1a), as Save does.
 mark_as_saved() {
     local script byte hash=0xcbf29ce484222325

@@ -341,7 +341,7 @@ testAll('every lesson can be finished by roles and names, and its tasks by named
   const failures = [];
   for (const file of files) {
     const solutions = solutionsOf(`assets/scenarios/${file}`);
-    await run(link => { call('open_link', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
+    await run(link => { pass(program, 'point'); call('open_entry', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
     const result = await run(finishLesson, solutions).catch(error => error.message);
     // Only a task that the student has solved is saved with its commands.
     const {places} = await run(sharedProgress);
@@ -401,7 +401,7 @@ if (name === 'chromium') {
     const read = (id, language) => run((link) => {
       const cutOff = [], heights = new Set();
       for (let page = 1, last = 1; page <= last; ++page) {
-        call('open_link', `${link}&page=${page}`);
+        pass(program, 'point'); call('open_entry', `${link}&page=${page}`);
         for (let i = 0; i < 3; ++i) draw();
         last = Number(header.querySelector('.progress').textContent.split('/')[1]);
         heights.add(canvas.clientHeight);
@@ -473,7 +473,7 @@ if (name === 'chromium') {
   testAll("a lesson's main button is in sight sideways and before a class; tables and Size fit a phone", async () => {
     const resize = (width, height) => browser.devtools(
         'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: true});
-    const open = link => run(one => { call('open_link', one); for (let i = 0; i < 3; ++i) draw(); }, link);
+    const open = link => run(one => { pass(program, 'point'); call('open_entry', one); for (let i = 0; i < 3; ++i) draw(); }, link);
     try {
       await resize(844, 340);
       await visit(kLesson, {size: null, still: true});
@@ -531,11 +531,11 @@ if (name === 'chromium') {
       await resize(320, 256, 1);
       await click('mouse', 'Text view');
       for (const link of [`${kElectionLesson}&page=7`, `${kElectionLesson}&page=11&lang=zh`]) {
-        await run(one => { call('open_link', one); wake(); }, link);
+        await run(one => { pass(program, 'point'); call('open_entry', one); wake(); }, link);
         await waitForIdle();
         assert.deepEqual(await faultsOfLayout(), []);
       }
-      await run(() => { call('open_link', '#lesson-07-log-repair&page=3'); wake(); });
+      await run(() => { pass(program, 'point'); call('open_entry', '#lesson-07-log-repair&page=3'); wake(); });
       await waitForIdle();
       await run(() => textView.querySelector('.table[tabindex="0"]').focus());
       await press('ArrowRight');
@@ -788,7 +788,6 @@ testAll('a reload keeps the actions of a run', async () => {
     await visit(link);
     await press('2', 'c');
     await waitUntilStored('crash S2');
-    await waitInPage('the address', () => history.state.isOwn);
     await reload();
     assert.equal(JSON.parse(await ask('state S2')).servers[0].up, false, link);
   }
@@ -804,7 +803,6 @@ testAll('a reload keeps an uploaded script and its page', async () => {
     await waitForAnnouncement('Page one.');
     await press('PageDown');
     await waitForAnnouncement('Page two.');
-    await waitUntilStored('0 2 /tmp/own.raft');
     await reload();
     await waitForAnnouncement('Page two.');
     await press('PageDown');
@@ -821,7 +819,7 @@ testAll('a write that fails is reported, and is repeated with the next one', asy
   await command('bookmark "refused"');
   await waitForText('will not be saved');
   await waitInPage('a question before the tab closes', () => program._asks_before_quit());
-  await run(() => { IDBObjectStore.prototype.put = realPut; call('open_link', '#open=sandbox'); });
+  await run(() => { IDBObjectStore.prototype.put = realPut; pass(program, 'point'); call('open_entry', '#open=sandbox'); });
   await command('bookmark "another run"');
   await waitUntilStored('refused');
   await waitInPage('the question to end', () => !program._asks_before_quit());
@@ -872,25 +870,20 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForText('Type each log');
   assert.ok(await run(() => document.querySelector('[data-key=menu]')?.offsetHeight > 0), 'Present mode hides the menu');
   await run(() => history.back());
-  await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool &&
-                                      root.classList.contains('presented'));
+  await waitInPage('the slide', () => root.classList.contains('presented'));
   await waitForIdle();
   await reload();
-  assert.deepEqual(await run(() => [program._shown_tool(), location.hash]), [0, '#lecture-2&page=3']);
-  // A link that opens a tool is still someone else's address, which the program corrects later.
-  await run(() => { location.hash = '#experiment=failover+servers+3'; });
-  await waitInPage('the experiment', () => history.state?.tool);
-  assert.equal(await run(() => history.state.isOwn), false);
+  assert.deepEqual(await run(() => [hasLayout('presented'), location.hash]), [true, '#lecture-2&page=3']);
 });
 
 testAll('a tool returns to the page below it after a reload', async () => {
   for (const [link, text] of [['', 'See how Raft works'], ['#open=exam', 'Question 1 of']]) {
     await visit(link, {still: true});
     await palette('scenarios');
-    await waitInPage('the list', () => history.state?.tool);
+    await waitInPage('the list', () => document.querySelector('.form.scenarios') !== null);
     await waitForIdle();
     await reload();
-    await waitInPage('the list again', () => program._shown_tool());
+    await waitInPage('the list again', () => document.querySelector('.form.scenarios') !== null);
     await press('Escape');
     await waitForText(text);
   }
@@ -899,11 +892,11 @@ testAll('a tool returns to the page below it after a reload', async () => {
 testAll('a tool is open again after Back from the lecture that it has opened', async () => {
   await visit('', {still: true});
   await palette('scenarios');
-  await waitInPage('the list', () => history.state?.tool);
+  await waitInPage('the list', () => document.querySelector('.form.scenarios') !== null);
   for (const row of ['Lectures', 'Raft, part 1']) await click('mouse', row);
   await waitInPage('the lecture', () => location.hash.startsWith('#lecture-1'));
   await run(() => history.back());
-  await waitInPage('the list again', () => program._shown_tool());
+  await waitInPage('the list again', () => document.querySelector('.form.scenarios') !== null);
   await run(() => history.back());
   await waitInPage('the start page', () => hasLayout('start'));
 });
@@ -922,7 +915,7 @@ testAll('a lesson resumes after a reload, at its page', async () => {
 testAll("a lesson resumes at its page after its author's edit, or at its last page", async () => {
   const textOf = (word, ...pages) => `# lesson: X\ncluster 3\n${pages.map(n => `say "${word} ${n}."\n`).join('')}`;
   const files = {'own.raft': textOf('Page', 1, 2, 3, 4)};
-  const {url} = await visit('#src=own.raft', {still: true, files, headers: {'Cache-Control': 'no-store'}});
+  const {url} = await visit('#src=own.raft', {still: true, files});
   await at('Page 1.', 'PageDown');
   await at('Page 2.', 'PageDown');
   await at('Page 3.');
@@ -1032,7 +1025,7 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
   await click('mouse', 'Menu');
   await waitInPage('the menu', () => dialog.open && hasLayout('start'));
   await run(() => history.back());
-  await waitInPage('the menu to close', () => !dialog.open && entryIndex === 0);
+  await waitInPage('the menu to close', () => !dialog.open && entry.index === 0);
   await click('mouse', kStartCourse);
   await waitForAnnouncement('Three servers keep copies');
   await press('PageDown');
@@ -1053,7 +1046,7 @@ testAll('Back closes a menu that is drawn on the canvas', async () => {
   await visit(kMoment);
   // WebKit's driver never releases the right button, which would spoil the clicks of later cases.
   await browser.click('mouse', [207, 249], name === 'webkit' ? 0 : 2);
-  await waitInPage('an entry for the menu', () => program._needs_keys() && entryIndex === 1);
+  await waitInPage('an entry for the menu', () => program._needs_keys() && entry.index === 1);
   await run(() => history.back());
   await waitInPage('the menu to close', () => !program._needs_keys() && hasLayout('drawn'));
 });
@@ -1072,7 +1065,7 @@ testAll('Back returns to the slide, and a changed rule and its run survive a rel
   await press('PageDown');
   await run(() => history.back());
   await waitForAddress('^#lecture-1&page=5$');
-  await waitInPage('the lecture alone', () => !program._has_origin() && !hasLayout('lesson'));
+  await waitInPage('the lecture alone', () => !hasLayout('lesson'));
 
   await run(() => { location.hash = '#open=rules&change=always-truncate'; });
   await waitForText('Play this run');
@@ -1117,12 +1110,12 @@ if (name === 'chromium') {
           await waitForIdle();
         }
         while (origins.length > 0) {
-          const [left, index] = [await here(), await run(() => entryIndex)];
+          const [left, index] = [await here(), await run(() => entry.index)];
           const origin = origins.pop();
           await go(-1, origin, [link, ...steps, 'back']);
           // What has no address has no entry to go forward to.
           if (origins.length > 0 || left.split(' ').at(-2) === origin.split(' ').at(-2)) continue;
-          assert.equal(await run(() => entryIndex), index - 1);
+          assert.equal(await run(() => entry.index), index - 1);
           await go(1, left, [link, ...steps, 'back', 'forward']);
           await go(-1, origin, [link, ...steps, 'back', 'forward', 'back']);
         }
@@ -1185,7 +1178,7 @@ if (name === 'chromium') {
     }
     for (let i = 0; i < (runsExtended ? 200 : 70); ++i) {
       const draw = random();
-      const [before, index, isLast] = await run(() => [location.hash, entryIndex, !navigation.canGoForward]);
+      const [before, index, isLast] = await run(() => [location.hash, entry.index, !navigation.canGoForward]);
       if (draw < 0.6) {
         const attempt = await run(studyOneStep, random());
         if (attempt && !firstAttempts.has(attempt.question))
@@ -1199,12 +1192,8 @@ if (name === 'chromium') {
         const delta = draw < 0.78 ? -1 : 1;
         if (delta < 0 ? index === 0 : isLast) continue;
         steps.push(delta < 0 ? 'back' : 'forward');
-        // Back closes a scene, and stays in its entry.
-        const closesScene = delta < 0 && await run(() => program._has_overlay());
         await run(one => history.go(one), delta);
-        if (closesScene) await waitInPage('the scene to close', () => !program._has_overlay());
-        await waitInPage('the entry', one => entryIndex === one && history.state.index === one,
-                         closesScene ? index : index + delta);
+        await waitInPage('the entry', one => entry.index === one && !isOpening, index + delta);
       } else if (tabs.length < 3 && firstAttempts.size > 0) {
         steps.push('new tab');
         tabs.push((await browser.send('/window/new', {type: 'tab'})).handle);
@@ -1339,6 +1328,9 @@ const waitForRunning = (...wanted) => waitInPage(`views ${wanted} to run`,
     text => `${inside('iframe').map(frame => +Boolean(frame?.matches('.shown')))}` === text &&
         inside('iframe').filter(Boolean).length === 1, `${wanted}`);
 const waitForSlide = number => waitInPage(`slide ${number}`, one => slide === one, number);
+
+require('./reload.js')(
+    {browser: () => browser, deckOf, name, reload, run, site, testAll, waitForStart, waitForText, waitInPage});
 
 testExtended('in a deck, only the visible view runs, and the clicker passes through', async () => {
   const links = [`${kLesson}&page=12&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];

@@ -43,6 +43,13 @@ void Document::Reset(LoadedScript script, bool same_id) {
     last_command_.clear();
 }
 
+void Document::BeginReplay(raft::sim::Script saved_run) {
+    history_.ReplaceWith(raft::sim::History(raft::sim::Cluster(), limits_));
+    runner_ = raft::sim::ScriptRunner(std::move(saved_run));
+    script_problem_.reset();
+    ClearEventsAndUndo();
+}
+
 Document Document::CopyForSideRun() const {
     Document copy = *this;
     copy.id_ = NextDocumentId();
@@ -340,7 +347,7 @@ void Document::ReleaseScriptTimers(bool after_action) {
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
     copied_.reset();
-    script_ = SandboxScript({raft::sim::SetSeed{cluster().seed()}, command});
+    script_ = NewClusterScript({raft::sim::SetSeed{cluster().seed()}, command}, script_.kind);
     runner_ = raft::sim::ScriptRunner();
     script_problem_.reset();
     ClearEventsAndUndo();

@@ -39,6 +39,8 @@ class Document {
     // Replaces the run by that of `script`, without executing a line. Keeps the playback state, and
     // the id if `same_id` is set.
     void Reset(LoadedScript script, bool same_id = false);
+    // Discards the history, so that `ReplaySlice` builds that of `saved_run`. Keeps `script()`.
+    void BeginReplay(raft::sim::Script saved_run);
     // Returns a paused copy with a new id, in which the user has not yet acted.
     [[nodiscard]] Document CopyForSideRun() const;
     [[nodiscard]] const Start& start() const {

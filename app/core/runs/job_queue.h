@@ -30,6 +30,7 @@ class JobQueue : public raft::Job {
     JobQueue(Document& document, LessonPlayer& lesson) : document_(document), lesson_(lesson) {}
 
     void Append(Task task) { tasks_.push_back(std::move(task)); }
+    void Prepend(Task task) { tasks_.push_front(std::move(task)); }
     // Queue `action` as a task of a single slice, last or first.
     void AppendAction(std::function<void()> action);
     void PrependAction(std::function<void()> action);
@@ -58,6 +59,8 @@ class JobQueue : public raft::Job {
 
     // Executes `command` now, or as the first task if it takes simulated time.
     void Do(const raft::sim::Command& command, const OnError& on_error = {});
+    // Queues the commands in `lines` as the first tasks.
+    void PrependCommands(const std::vector<std::string>& lines);
     // Parses a command. Returns nullopt for a blank line, or for an error, which becomes the
     // notice.
     std::optional<raft::sim::Command> Parse(const std::string& line);
@@ -83,7 +86,6 @@ class JobQueue : public raft::Job {
   private:
     [[nodiscard]] bool has_work() const override;
     void RunSlice(std::int64_t events) override;
-    void PrependCommands(const std::vector<std::string>& lines);
     // Repeats the student's solution of the open task. If that fails, the task begins again.
     void PrependSavedSolution();
     [[nodiscard]] bool over_event_limit() const;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/core/runs/run_text.h"
 #include "app/core/runs/time_spec.h"
 #include "app/core/scripts/link.h"
 #include "raft/base/text.h"
@@ -80,6 +81,21 @@ void Run::Begin(LoadedScript script, bool same_id, bool needs_pages) {
             {{"n", static_cast<std::size_t>(count)},
              {"name", branches[history().branch()].name}})});
     });
+}
+
+void Run::ReplaceHistory(raft::sim::Script saved_run) {
+    raft::course::LessonRunner& lesson_runner = lesson_.lesson_runner();
+    if (lesson_.has_left_page()) {
+        lesson_runner.SetActionCountAtSideRun(SavedActionCount(history()));
+    } else {
+        lesson_runner = {};
+    }
+    document_.BeginReplay(std::move(saved_run));
+    jobs_.PrependAction([this] {
+        if (const auto& problem = document_.script_problem()) return jobs_.Fail(problem->message);
+        document_.FinishResuming();
+    });
+    jobs_.Prepend([this] { return document_.ReplaySlice(); });
 }
 
 void Run::Narrate(bool needs_pages) {
@@ -166,7 +182,6 @@ std::unique_ptr<Run> Run::MakeScene(LessonPlayer::Scene scene, bool copies_clust
 std::unique_ptr<Run> Run::Copy() const {
     auto copy = std::make_unique<Run>(document_, lesson_.narrates());
     copy->lesson_.CopyFrom(lesson_);
-    copy->linked_revision_ = linked_revision_;
     return copy;
 }
 
@@ -181,12 +196,6 @@ Revision Run::revision() const {
             .history_change_count = history().change_count(),
             .page = narration().page,
             .user_change_count = document_.change_count()};
-}
-
-void Run::MarkAsLinked() {
-    // Any web site can open links, and must not fill the list of recent work in that way.
-    document_.ForgetActions();
-    linked_revision_ = revision();
 }
 
 }  // namespace app::core

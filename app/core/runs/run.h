@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
-#include <optional>
 
 #include "app/core/runs/document.h"
 #include "app/core/runs/job_queue.h"
@@ -63,6 +62,9 @@ class Run {
     // Starts `script` (see `Document::Reset`). Work that can take long is left in `jobs()`, such as
     // replaying an autosave. The texts of an imported trace become pages only with `needs_pages`.
     void Begin(LoadedScript script, bool same_id = false, bool needs_pages = false);
+    // Replaces the history by that of `saved_run`, and ends the pages of the script. A side run
+    // stays one. The replay comes before the other jobs, and fails them if one of its lines does.
+    void ReplaceHistory(raft::sim::Script saved_run);
     // Turns narration on, and restarts the script unless it is an autosave.
     void Narrate(bool needs_pages = false);
     // Narrates up to `page` (from 1), or to the end, immediately. Returns the number of pages.
@@ -86,10 +88,6 @@ class Run {
     // ---- Changes ----
 
     [[nodiscard]] Revision revision() const;
-    // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.
-    [[nodiscard]] bool is_unchanged_since_link() const { return linked_revision_ == revision(); }
-    [[nodiscard]] bool was_opened_by_link() const { return linked_revision_.has_value(); }
-    void MarkAsLinked();
 
   private:
     [[nodiscard]] std::unique_ptr<Run> MakeScene(LessonPlayer::Scene scene,
@@ -98,7 +96,6 @@ class Run {
     Document document_;
     LessonPlayer lesson_{document_};
     JobQueue jobs_{document_, lesson_};
-    std::optional<Revision> linked_revision_{};
 };
 
 }  // namespace app::core

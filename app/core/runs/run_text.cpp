@@ -10,6 +10,8 @@
 #include "raft/base/text.h"
 #include "raft/explain/facts/fact_log.h"
 #include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/history/history_script.h"
@@ -169,6 +171,17 @@ std::string SavedRunText(const Run& run, SavedPosition position) {
         if (!line.starts_with("say ")) text.append(line).append("\n");
     }
     return MarkAsSavedRun(text);
+}
+
+std::uint64_t SavedActionCount(const raft::sim::History& history) {
+    const auto is_saved = [](const raft::sim::HistoryAction* action) {
+        const raft::sim::Command& command = action->command;
+        if (KindOf(command) == raft::sim::CommandKind::kLesson)
+            return command.Is<raft::sim::NameServer>();
+        return !command.Is<raft::sim::Say>();
+    };
+    return static_cast<std::uint64_t>(
+        std::ranges::count_if(ActionsTo(history, history.cursor()), is_saved));
 }
 
 raft::LocalizedText DescribeLastActions(const raft::sim::History& history) {

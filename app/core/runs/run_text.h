@@ -35,6 +35,8 @@ enum class SavedPosition : std::uint8_t { kEndOfRun, kCursor };
 // builds each branch in turn, with its bookmarks. It has no captions, and no undone actions.
 [[nodiscard]] std::string SavedRunText(const Run& run,
                                        SavedPosition position = SavedPosition::kEndOfRun);
+// Returns how many of the actions up to the cursor that script has.
+[[nodiscard]] std::uint64_t SavedActionCount(const raft::sim::History& history);
 
 // Returns the last two actions of the current branch as sentences; empty if it has none.
 [[nodiscard]] raft::LocalizedText DescribeLastActions(const raft::sim::History& history);

@@ -132,8 +132,7 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
           return link.opened_screen.has_value();
       }},
      {"change", "always-truncate,forget-vote",
-      "With `open=rules`: change these rules. In the web app, a `story` is then played as their "
-      "counterexample.",
+      "With `open=rules`: change these rules. A `story` is then played as their counterexample.",
       [](const std::string& value, Link& link) {
           for (const std::string_view name : raft::SplitAt(value, ',')) {
               const auto bug = raft::sim::BugNamed(name);

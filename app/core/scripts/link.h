@@ -89,7 +89,7 @@ inline constexpr std::size_t kLinkLengthMax = 8000;
 // The inverse of `ParseLink`.
 [[nodiscard]] std::string FormatLink(const Link& link);
 
-// Loads the script that `link` names, for `FollowLink`. Returns an error for `src` links: a
+// Loads the script that `link` names, for `OpeningOfLink`. Returns an error for `src` links: a
 // caller that can fetch the URL uses `LoadScriptText` instead.
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
 

@@ -52,6 +52,10 @@ std::optional<std::string_view> FindScenario(std::string_view id) {
     return FindAsset("scenarios/" + std::string(id) + ".raft");
 }
 
+bool IsBuiltin(std::string_view id) {
+    return FindScenario(id) || id.starts_with(kPracticePrefix);
+}
+
 const std::vector<Scenario>& Scenarios() {
     static const std::vector<Scenario> scenarios = ReadScenarios();
     return scenarios;
@@ -74,6 +78,17 @@ LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup) {
     return sandbox;
 }
 
+LoadedScript OtherFreeRun(LoadedScript sandbox, raft::LocalizedText title) {
+    sandbox.kind = RunKind::kOtherFreeRun;
+    sandbox.title = std::move(title);
+    return sandbox;
+}
+
+LoadedScript NewClusterScript(const std::vector<raft::sim::Command>& setup, RunKind replaced) {
+    if (replaced == RunKind::kSandbox) return SandboxScript(setup);
+    return OtherFreeRun(SandboxScript(setup), kNewClusterTitle);
+}
+
 std::size_t FirstNonTextLine(std::string_view text) {
     std::size_t line = 1;
     const std::string_view valid = text.substr(0, raft::FindInvalidUtf8(text).value_or(text.npos));
@@ -89,7 +104,9 @@ Result<std::string> ReadScriptFile(const std::string& path) {
     return ReadAsScript({path});
 }
 
-void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
+void OverrideSeed(LoadedScript& loaded, std::uint64_t seed) {
+    loaded.seed = seed;
+    raft::sim::Script& script = loaded.script;
     const raft::sim::SetSeed command{seed};
     bool replaced = false;
     for (raft::sim::Script::Line& line : script.lines) {
@@ -160,7 +177,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
     }
     const Scenario metadata = ReadScenario(std::filesystem::path(source).stem().string(), text);
     const RunKind kind = IsSavedRun(text)
-                             ? RunKind::kSandbox
+                             ? RunKind::kOtherFreeRun
                              : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
     return LoadedScript{.path_or_id = source,
                         .title = metadata.title,

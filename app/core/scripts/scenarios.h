@@ -30,6 +30,9 @@ constexpr const char* kDefaultScenario = "first-election";
 // Returns the text of the built-in scenario with this id, or nullopt.
 [[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
 
+// Returns whether `id` is meant as that of a built-in scenario or exercise.
+[[nodiscard]] bool IsBuiltin(std::string_view id);
+
 // Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first
 // topic that it covers.
 [[nodiscard]] const std::vector<Topic>& Course();
@@ -52,13 +55,22 @@ struct LoadedScript {
     raft::sim::Script script{};
     std::string source_text{};  // Empty for a sandbox, an autosave and a part of a damaged script.
     std::string file_path{};    // Absolute; empty unless it was read from a regular file.
-    bool is_resumed = false;    // It is an autosave, which is replayed at once.
+    std::optional<std::uint64_t> seed{};  // If set, `OverrideSeed` has replaced that of the text.
+    bool is_resumed = false;              // It is an autosave, which is replayed at once.
 };
 
 // Returns whether the script has a `slide` line.
 [[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
 // Returns the script of a sandbox that begins with the commands `setup`.
 [[nodiscard]] LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup = {});
+// Returns `sandbox` as a run with this title, which leaves the window's sandbox as it is.
+[[nodiscard]] LoadedScript OtherFreeRun(LoadedScript sandbox, raft::LocalizedText title);
+inline constexpr raft::MsgId kNewClusterTitle = _("New cluster");
+inline constexpr raft::MsgId kSharedRunTitle = _("Shared run");
+// Returns the script of a cluster that takes the place of a run of the kind `replaced`. It is the
+// sandbox only if that was.
+[[nodiscard]] LoadedScript NewClusterScript(const std::vector<raft::sim::Command>& setup,
+                                            RunKind replaced);
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
@@ -80,8 +92,8 @@ struct LoadedScript {
 // the file is unreadable, empty or binary. For a JSON trace, returns the script that replays it.
 [[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
 
-// Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
-void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
+// Makes the script use `seed`: replaces its `seed` commands, or inserts one if it has none.
+void OverrideSeed(LoadedScript& loaded, std::uint64_t seed);
 
 // ---- Saved runs ----
 

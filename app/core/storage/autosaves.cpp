@@ -261,7 +261,9 @@ OpenedScript OpenAutosave(const Autosave& autosave, const std::string& path) {
         opened = AllOfDamagedScript(std::move(*whole), error);
     }
     if (LoadedScript* const script = ReadablePartOf(opened)) {
-        LoadedScript resumed = SandboxScript();
+        const raft::LocalizedText& title = autosave.record.origin_title;
+        LoadedScript resumed =
+            title.empty() ? SandboxScript() : OtherFreeRun(SandboxScript(), title);
         resumed.script = std::move(script->script);
         resumed.use_student_names = script->use_student_names;
         resumed.is_resumed = true;

@@ -105,7 +105,8 @@ class Autosaves {
 // Returns the user's folder of autosaves, or "" if there is no state directory.
 [[nodiscard]] std::string AutosaveFolder();
 
-// Returns the script that resumes `autosave`, or the readable part of it. Errors name `path`.
+// Returns the script that resumes `autosave`, or the readable part of it. It is the sandbox if it
+// began there. Errors name `path`.
 [[nodiscard]] OpenedScript OpenAutosave(const Autosave& autosave, const std::string& path);
 
 }  // namespace app::core

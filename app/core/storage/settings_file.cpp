@@ -11,11 +11,14 @@
 #include <utility>
 
 #include "app/core/scripts/json.h"
+#include "app/core/scripts/parse_values.h"
 #include "app/core/storage/export_paths.h"
 #include "app/core/storage/stored_progress.h"
+#include "app/core/storage/stored_value.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
+#include "raft/base/text.h"
 #include "render/state/view_kinds.h"
 
 namespace app::core {
@@ -94,7 +97,8 @@ void ForLengths(AnySettings& settings, Visit visit) {
 
 // ---- The file ----
 
-Json JsonOfSettings(const Settings& settings) {
+Json JsonOfSettings(const Settings& shown_settings) {
+    const Settings settings = WithoutLinkLook(shown_settings);
     Json json = Json::object();
     json["format"] = kStorageFormat;
     json["theme"] = render::NameOf(settings.theme);
@@ -109,7 +113,8 @@ Json JsonOfSettings(const Settings& settings) {
     // Do not persist pupil names that a scenario has switched on temporarily.
     json["class-names"] = settings.uses_classroom_names && !settings.classroom_names_from_scenario;
     ForLengths(settings, [&](const char* key, float value) { json[key] = value; });
-    json["last-shown"] = settings.last_shown;
+    json["resume-point"] = settings.resume_point;
+    json["sandbox"] = settings.sandbox_point;
     json["state-editor"] = settings.state_editor_cells;
     json["links"] = settings.link_base_url;
     json["figure-width"] = settings.figure_width_mm;
@@ -117,6 +122,27 @@ Json JsonOfSettings(const Settings& settings) {
     json["clip-format"] = settings.clip_extension;
     json["slide-monitor"] = settings.slide_monitor_name;
     return json;
+}
+
+// Format 1 has "AUTOSAVE PAGE SOURCE" in place of the points of app/core/workspace/resume_point.h.
+void MigrateLastShown(std::string_view last_shown, Settings& settings) {
+    const auto take_number = [&] {
+        return ParseExactNumber<std::uint64_t>(raft::TakeUpTo(last_shown, ' ')).value_or(0);
+    };
+    const std::uint64_t autosave_id = take_number();
+    const std::uint64_t page = take_number();
+    const std::string source(last_shown);
+    Json run{{"autosave", autosave_id}};
+    if (source == "#open=sandbox") {
+        run["kind"] = "sandbox";
+        settings.sandbox_point = ToJsonLine(run);
+    } else if (autosave_id == 0) {
+        if (source.empty()) return;
+        run = {{"page", page},
+               {"source", source},
+               {"file", std::filesystem::path(source).is_absolute()}};
+    }
+    settings.resume_point = ToJsonLine({{"runs", Json::array({run})}});
 }
 
 std::string TextOfSettings(Json settings, const StudentProgress& progress) {
@@ -201,7 +227,9 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     load_setting("state-editor", WordList, ui.settings.state_editor_cells);
     const auto text_of =
         ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
-    load_setting("last-shown", text_of, ui.settings.last_shown);
+    MigrateLastShown(StoredValue(&settings).Member("last-shown").Text(), ui.settings);
+    load_setting("resume-point", text_of, ui.settings.resume_point);
+    load_setting("sandbox", text_of, ui.settings.sandbox_point);
     load_setting("links", text_of, ui.settings.link_base_url);
     load_setting("figure-width", NumberWithin(40, 1000), ui.settings.figure_width_mm);
     load_setting("figure-format", text_of, ui.settings.figure_extension);
@@ -214,7 +242,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
 SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
 
 void SettingsFile::MarkSaved(const UiState& ui) {
-    saved_settings_ = ToJsonLine(JsonOfSettings(ui.settings));
+    saved_settings_ = ui.settings;
     saved_progress_clock_ = ui.progress.clock;
 }
 
@@ -245,7 +273,7 @@ bool SettingsFile::FollowOtherWindows(UiState& ui) {
 bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
     return !path_.empty() &&
            (!background_save_.last_save_succeeded() || ui.progress.clock != saved_progress_clock_ ||
-            ToJsonLine(JsonOfSettings(ui.settings)) != saved_settings_);
+            ui.settings != saved_settings_);
 }
 
 void SettingsFile::SaveIfDue(const UiState& ui, raft::sim::Micros elapsed) {
@@ -266,7 +294,8 @@ raft::LocalizedText SettingsFile::TakeNotice() {
 void SettingsFile::Begin(const UiState& ui) {
     if (background_save_.last_save_succeeded()) base_settings_ = saved_settings_;
     MarkSaved(ui);
-    background_save_.Begin([this, base = base_settings_, own = saved_settings_,
+    background_save_.Begin([this, base = JsonOfSettings(base_settings_),
+                            own = JsonOfSettings(saved_settings_),
                             progress = ui.progress]() -> Result<Done> {
         std::error_code error;
         const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
@@ -281,9 +310,8 @@ void SettingsFile::Begin(const UiState& ui) {
         }
         if (text && HasNewerFormat(Json::parse(*text, nullptr, false))) return Error{kNewerFormat};
         UiState saved{.progress = progress};
-        (void)ApplySettings(text.value_or(own), saved);
-        Json merged = WithChanges(JsonOfSettings(saved.settings), Json::parse(base, nullptr, false),
-                                  Json::parse(own, nullptr, false));
+        (void)ApplySettings(text.value_or(ToJsonLine(own)), saved);
+        Json merged = WithChanges(JsonOfSettings(saved.settings), base, own);
         return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
     });
 }

@@ -62,9 +62,9 @@ class SettingsFile {
 
     std::string path_{};
     // At the last save that was started. The progress is too large to compare in every frame.
-    std::string saved_settings_{};
+    views::Settings saved_settings_{};
     std::uint64_t saved_progress_clock_ = 0;
-    std::string base_settings_{};  // At the last save before it that succeeded.
+    views::Settings base_settings_{};  // At the last save before it that succeeded.
     std::filesystem::file_time_type followed_write_time_{};
     raft::LocalizedText notice_{};  // While a save runs, only its thread uses this.
     BackgroundSave background_save_{};

@@ -91,9 +91,9 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     }
     if (now.number == before.number && now.answers == before.answers) return;
     // A student who looks up one page has neither begun nor finished its lesson.
-    const Run* const origin = workspace.script_origin();
-    if (origin != nullptr && run.was_opened_by_link()) return;
+    if (workspace.open_script().is_lookup) return;
     // The course continues where the student left it to read another lesson.
+    const Run* const origin = workspace.script_origin();
     const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
                               (origin == nullptr || !RecordsAnswers(origin->script().kind));
     const std::string name = NameOfLesson(script);

@@ -37,8 +37,9 @@ bool HasAutosave(const OpenRun& open) {
 static void QueueAutosave(OpenRun& open, bool is_in_file, Autosaves& autosaves) {
     const Run& run = *open.run;
     AutosaveRecord& record = open.autosave;
-    // A resumed run is a sandbox, but its record still tells where it began.
-    if (const RunKind kind = run.script().kind; kind != RunKind::kSandbox) {
+    // A resumed run has lost its script, but its record still tells where it began.
+    if (const RunKind kind = run.script().kind;
+        kind != RunKind::kSandbox && !run.script().is_resumed) {
         record.is_from_course = RecordsAnswers(kind) || kind == RunKind::kLecture;
         record.origin_title = run.script().title;
     }
@@ -53,6 +54,25 @@ void KeepChanges(OpenRun& open, Autosaves& autosaves) {
     if (!NeedsAutosave(open)) return;
     FollowCluster(open);
     QueueAutosave(open, /*is_in_file=*/false, autosaves);
+}
+
+void AttachAutosave(OpenRun& open, const AutosaveRecord& record) {
+    Document& document = open.run->document();
+    if (record.id == 0) {
+        return open.run->jobs().AppendAction([&document] {
+            document.ForgetActions();
+            document.SetNotice({});
+        });
+    }
+    open.run->jobs().AppendAction([&document] { document.MarkAsOwn(); });
+    open.autosave = record;
+    open.file = record.file;
+    ForgetEditedFile(open);
+}
+
+void NoteLoaded(OpenRun& open) {
+    open.start = open.run->document().start();
+    if (open.autosave.id != 0) open.autosaved_revision = open.run->revision();
 }
 
 void NoteSave(OpenRun& open, SavedFile file, Autosaves& autosaves) {

@@ -17,6 +17,9 @@ struct OpenRun {
     std::unique_ptr<Run> run{};
     // The run or the start page, and the tools that have been opened on top of that.
     views::PlaceStack places{views::Place{}};
+    // The part of a link that has led to a moment of the script, such as "#at=2s"; otherwise empty.
+    std::string link{};
+    bool is_lookup = false;  // A link has opened it on top, only to show one page.
     // The cluster to which the file and the autosave belong. A script may go on to another, which
     // is a run of its own.
     Document::Start start{};
@@ -35,6 +38,11 @@ struct OpenRun {
 [[nodiscard]] bool NeedsAutosave(const OpenRun& open);
 // Queues that autosave, if it is needed.
 void KeepChanges(OpenRun& open, Autosaves& autosaves);
+// Call on a run that is being loaded from a saved history, after its last job has been queued. It
+// is the user's work only if `record` has an id.
+void AttachAutosave(OpenRun& open, const AutosaveRecord& record);
+// Call when its jobs are done.
+void NoteLoaded(OpenRun& open);
 // Call when Save has written the run to `file`, after which its autosave has that name.
 void NoteSave(OpenRun& open, SavedFile file, Autosaves& autosaves);
 // Whether `open.autosave` stands for the cluster that the run has now.

@@ -54,4 +54,11 @@ Result<LoadedScript> LoadScript(const std::string& source) {
     return Error{std::get<DamagedScript>(opened).error};
 }
 
+Result<LoadedScript> DownloadedScript(const std::string& url, const Downloads& downloads) {
+    const auto download = downloads.find(url);
+    if (download == downloads.end()) return ScriptOf(Link{.script_url = url});  // That says why.
+    const Result<std::string>& text = download->second;
+    return text.ok() ? LoadScriptText(url, text.value()) : Error{text.error()};
+}
+
 }  // namespace app::core

@@ -66,12 +66,36 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
                                   {{"source", source}, {"most", kLinkLengthMax}})};
 }
 
+void ApplyLinkLook(const Link& link, views::UiState& ui) {
+    views::Settings& settings = ui.settings;
+    const views::Settings own = WithoutLinkLook(settings);
+    if (link.language) {
+        settings.linked_language = {{*link.language, own.language}};
+        settings.language = *link.language;
+    }
+    if (link.theme) {
+        settings.linked_theme = {{*link.theme, own.theme}};
+        settings.theme = *link.theme;
+    }
+    if (link.main_view) {
+        settings.linked_stage_view = {{*link.main_view, own.stage_view}};
+        views::PutOnStage(ui, *link.main_view);
+    }
+    if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
+}
+
+std::string LinkLookOf(const views::UiState& ui) {
+    const views::Settings& settings = ui.settings;
+    Link look{.hide_controls = IsEmbedded(ui)};
+    if (settings.linked_language) look.language = settings.language;
+    if (settings.linked_theme) look.theme = settings.theme;
+    if (settings.linked_stage_view) look.main_view = settings.stage_view;
+    return FormatLink(look);
+}
+
 void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState& ui) {
     workspace.FollowLook(ui.settings);
-    ui.settings.language = link.language.value_or(ui.settings.language);
-    ui.settings.theme = link.theme.value_or(ui.settings.theme);
-    if (link.main_view) views::PutOnStage(ui, *link.main_view);
-    if (link.hide_controls) ui.bare_layout = views::BareLayout{.is_interactive = true};
+    ApplyLinkLook(link, ui);
     // Someone else's link does not replace the user's own site.
     if (ui.settings.link_base_url.empty()) ui.settings.link_base_url = link.base_url;
     const views::Screen screen = link.experiment_arguments.empty()
@@ -156,7 +180,8 @@ static void PauseAtTarget(Run& run, bool after_actions) {
     run.document().Pause();
     run.document().undo_stack().Clear();
     run.document().Sync();
-    run.MarkAsLinked();
+    // Any web site can open links, and must not fill the list of recent work in that way.
+    run.document().ForgetActions();
 }
 
 // Queues the jobs that follow once the link's page has been reached or left.
@@ -192,15 +217,15 @@ static void FollowFromPage(Run& run, const Link& link) {
     });
 }
 
-Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
-                        Placement placement, const raft::course::StudentProgress& progress) {
+Opening OpeningOfLink(const Link& link, LoadedScript script,
+                      const raft::course::StudentProgress& progress) {
     const auto prepare = [](JobQueue& jobs) {
         // Give up on links that would take unreasonably long.
         jobs.LimitEvents(10'000'000);
         jobs.SetStatus({.description = _("Opening the link")});
     };
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
-    Opening opening{{std::make_unique<Run>(Document({}, nullptr), stops_at_page)}, placement};
+    Opening opening{{std::make_unique<Run>(Document({}, nullptr), stops_at_page)}};
     Run& run = *opening.next.run;
     const auto left_at = PlaceIn(script, progress);
     run.Begin(std::move(script));
@@ -220,15 +245,20 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
             prepare(side_run.jobs());
             FollowFromPage(side_run, link);
         };
+    } else if (link.HasTargetPosition()) {
+        opening.next.link = FormatLink({.page = link.page,
+                                        .time = link.time,
+                                        .after_action_count = link.after_action_count,
+                                        .actions = link.actions});
     }
-    workspace.NarrateLaterScripts();
-    return workspace.Open(std::move(opening));
+    return opening;
 }
 
 Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script) {
     Workspace workspace(SandboxScript());
     const std::size_t sandbox_id = workspace.script_id();
-    if (const auto opened = FollowLink(workspace, link, std::move(script)); !opened.ok())
+    workspace.NarrateLaterScripts();
+    if (const auto opened = workspace.Open(OpeningOfLink(link, std::move(script))); !opened.ok())
         return Error{opened.error()};
     workspace.FinishWork();
     if (workspace.script_id() == sandbox_id) return Error{workspace.run().document().notice().text};
@@ -364,7 +394,7 @@ Result<Link> LinkToCurrentState(Run& run) {
     } else if (IsAddress(source)) {
         link.script_url = source;
         script = run.script();
-    } else if (run.script().kind != RunKind::kSandbox && !run.script().source_text.empty()) {
+    } else if (!IsFreeRun(run.script().kind) && !run.script().source_text.empty()) {
         // The recipient lacks the file, and a list of actions would lack its texts.
         link.embedded_script = run.script().source_text;
         if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());

@@ -9,12 +9,11 @@
 
 namespace app::core {
 
-// Opens `script`, paused at the link's target; see `Workspace::Open`. A lesson has the answers in
+// Returns a run of `script` whose jobs pause it at the link's target. A lesson has the answers in
 // `progress`, and resumes at its page if the link names none.
-Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
-                        Placement placement = Placement::kAlone,
-                        const raft::course::StudentProgress& progress = {});
-// The same in a new workspace, at once. Returns an error if the target is unreachable.
+[[nodiscard]] Opening OpeningOfLink(const Link& link, LoadedScript script,
+                                    const raft::course::StudentProgress& progress = {});
+// Opens that in a new workspace, at once. Returns an error if the target is unreachable.
 [[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
 // Returns a link, without display settings, that reproduces the current cluster state exactly.
 // Returns an error if there is none.
@@ -26,7 +25,11 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
 // Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
 [[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
                                                      const std::string& base);
-// Applies the link's language, theme, main view, layout and base URL to `ui`, and opens its screen.
+// Applies the link's language, theme, main view and layout to `ui`. They are not saved.
+void ApplyLinkLook(const Link& link, views::UiState& ui);
+// Returns a link with those of them that the user has not changed since.
+[[nodiscard]] std::string LinkLookOf(const views::UiState& ui);
+// Applies the link's look and its base URL to `ui`, and opens its screen.
 void ApplyLinkAppearance(const Link& link, Workspace& workspace, views::UiState& ui);
 
 }  // namespace app::core

@@ -1,82 +1,61 @@
-// Opens the script that the user has named, or what was on screen last.
+// Opens the script that the user has named, or the place where they were last.
 
 #include "app/core/workspace/start.h"
 
 #include <utility>
 #include <variant>
-#include <vector>
 
-#include "app/core/scripts/parse_values.h"
-#include "app/core/workspace/clicker.h"
+#include "app/core/scripts/link.h"
+#include "app/core/workspace/address.h"
 #include "app/core/workspace/open_script.h"
-#include "app/core/workspace/run_links.h"
-#include "raft/base/text.h"
+#include "app/core/workspace/restore.h"
 
 namespace app::core {
 
 namespace {
 
-Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options,
-                       const raft::course::StudentProgress& progress) {
-    if (options.link) {
-        auto script = ScriptOf(*options.link);
-        if (!script.ok()) return Error{script.error()};
-        return FollowLink(workspace, *options.link, std::move(script.value()), Placement::kAlone,
-                          progress);
+Result<Done> OpenNamed(Workspace& workspace, views::UiState& ui, const StartOptions& options) {
+    if (IsLink(options.file)) {
+        // A tool that a link opens was opened from no run, so it leads back to the start page.
+        workspace.OpenScreen(views::Screen::kStart);
+        return OpenLink(workspace, ui, options.file, {.is_for_student = !options.starts_afresh});
     }
     OpenedScript opened = OpenScript(options.file);
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
     auto* script = std::get_if<LoadedScript>(&opened);
-    if (script != nullptr && options.seed) OverrideSeed(script->script, *options.seed);
-    workspace.Open(std::move(opened), Placement::kAlone, progress);
+    if (script != nullptr && options.seed) OverrideSeed(*script, *options.seed);
+    workspace.Open(std::move(opened), Placement::kAlone,
+                   options.starts_afresh ? raft::course::StudentProgress() : ui.progress);
     return Done{};
 }
 
-// The inverse of `LastShownOf`. A file that is gone is passed over.
-void OpenLastShown(Workspace& workspace, const views::UiState& ui) {
-    std::string_view rest = ui.settings.last_shown;
-    const auto id = ParseExactNumber<AutosaveId>(raft::TakeUpTo(rest, ' ')).value_or(0);
-    const auto page = ParseExactNumber<std::size_t>(raft::TakeUpTo(rest, ' ')).value_or(0);
-    if (id != 0) {
-        if (workspace.autosaves().Read(id).ok()) return workspace.Resume(id);
-        // Most likely it has been resumed and changed, which makes it the newest under another id.
-        const std::vector<AutosaveRecord> runs = workspace.autosaves().List();
-        if (!runs.empty()) workspace.Resume(runs.front().id);
-    } else if (!rest.empty()) {
-        OpenedScript opened = OpenChosenScript(std::string(rest));
-        if (!std::holds_alternative<Error>(opened))
-            workspace.Open(std::move(opened), Placement::kAlone, ui.progress, page);
-    }
+bool HasOpenedNothing(const Workspace& workspace) {
+    return workspace.place().screen == views::Screen::kStart && workspace.AllPlaces().size() == 1 &&
+           IsFirstRun(workspace.run());
 }
 
 }  // namespace
 
-std::string LastShownOf(const Workspace& workspace) {
-    const OpenRun& open = workspace.open_script();
-    const LoadedScript& script = open.run->script();
-    std::string source(script.file_path.empty() ? SourceOf(script) : script.file_path);
-    if (source.empty()) source = FormatLink({.opened_screen = views::Screen::kRun});
-    return std::to_string(HasAutosave(open) ? open.autosave.id : 0) + " " +
-           std::to_string(CurrentStop(*open.run).page) + " " + source;
-}
-
-Result<Workspace> StartWorkspace(const StartOptions& options, const views::UiState& ui,
+Result<Workspace> StartWorkspace(const StartOptions& options, views::UiState& ui,
                                  const std::string& autosave_folder) {
     auto first = LoadBuiltin(kDefaultScenario);
     if (!first.ok()) return Error{first.error()};
-    if (options.seed) OverrideSeed(first.value().script, *options.seed);
+    if (options.seed) OverrideSeed(first.value(), *options.seed);
     Workspace started(std::move(first.value()));
     started.autosaves().UseFolder(autosave_folder);
+    if (!options.starts_afresh && !ui.settings.sandbox_point.empty())
+        started.SetStoredSandbox(ParseRunPoint(ui.settings.sandbox_point));
     started.run().document().Play();
     // Pages would stop the first script before its start time.
     if (options.start_time == 0) started.Narrate();
     if (!options.file.empty()) {
-        const auto opened =
-            OpenNamed(started, options,
-                      options.starts_afresh ? raft::course::StudentProgress() : ui.progress);
-        if (!opened.ok()) return Error{opened.error()};
-    } else if (!options.starts_afresh && !options.seed) {
-        OpenLastShown(started, ui);
+        if (const auto opened = OpenNamed(started, ui, options); !opened.ok())
+            return Error{opened.error()};
+    } else {
+        if (ui.settings.show_start_page_at_launch) started.OpenScreen(views::Screen::kStart);
+        const ResumePoint point = LaunchPoint(ui.settings);
+        if (options.resumes_place && !options.starts_afresh && !options.seed && !point.runs.empty())
+            Restore(point, started, ui);
     }
     started.NarrateLaterScripts();
     // A long script may still be loading.
@@ -89,6 +68,22 @@ Result<Workspace> StartWorkspace(const StartOptions& options, const views::UiSta
         run.jobs().RunInitialSlices();
     }
     return started;
+}
+
+ResumePoint LaunchPoint(const views::Settings& settings) {
+    ResumePoint point = ParseResumePoint(settings.resume_point);
+    if (point.runs.empty() || !settings.show_start_page_at_launch) return point;
+    views::PlaceStack& places = point.runs.back().places;
+    if (places.back().screen != views::Screen::kStart) places.push_back({views::Screen::kStart});
+    return point;
+}
+
+void NoteResumePoint(const Workspace& workspace, views::UiState& ui) {
+    if (const auto sandbox = workspace.SandboxPoint()) ui.settings.sandbox_point = TextOf(*sandbox);
+    if (!HasResumePoint(workspace) || HasOpenedNothing(workspace)) return;
+    ResumePoint point = ResumePointOf(workspace, ui);
+    point.link_look.clear();
+    ui.settings.resume_point = TextOf(point);
 }
 
 }  // namespace app::core

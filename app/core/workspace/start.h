@@ -1,11 +1,11 @@
-// The run with which a window starts.
+// What a window starts with, and what it leaves to the next one.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 
-#include "app/core/scripts/link.h"
+#include "app/core/workspace/resume_point.h"
 #include "app/core/workspace/workspace.h"
 #include "app/os/result.h"
 
@@ -13,23 +13,25 @@ namespace app::core {
 
 // What the window starts with, and how it starts.
 struct StartOptions {
-    std::string file{};                // Empty: what was shown last, or else the default scenario.
-    std::optional<Link> link{};        // Set if `file` is a link.
-    bool starts_afresh = false;        // Resume neither that nor a lesson.
+    std::string file{};  // Or a link. Empty: the `LaunchPoint`, or else the default scenario.
+    bool resumes_place = true;         // If not, the `LaunchPoint` is passed over.
+    bool starts_afresh = false;        // So are the stored sandbox and the places in lessons.
     raft::sim::Micros start_time = 0;  // Simulated time to skip to.
     raft::explain::Speed speed{};
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
 };
 
-// Returns a value for `Settings::last_shown`: the autosave of the script on screen or, if it has
-// none, its source and its page.
-[[nodiscard]] std::string LastShownOf(const Workspace& workspace);
-
 // Creates the workspace that the window starts with, and lets it autosave to `autosave_folder`.
 // `ui` has the user's settings. Returns an error only if the script named in `options` cannot be
 // opened at all. Of a damaged autosave, it offers the valid prefix.
-[[nodiscard]] Result<Workspace> StartWorkspace(const StartOptions& options,
-                                               const views::UiState& ui,
+[[nodiscard]] Result<Workspace> StartWorkspace(const StartOptions& options, views::UiState& ui,
                                                const std::string& autosave_folder);
+
+// Returns where the user was last, below the start page if the settings ask for that. It has no
+// runs at the first launch.
+[[nodiscard]] ResumePoint LaunchPoint(const views::Settings& settings);
+
+// Puts the window's place and its sandbox in `ui.settings`, for the next launch.
+void NoteResumePoint(const Workspace& workspace, views::UiState& ui);
 
 }  // namespace app::core

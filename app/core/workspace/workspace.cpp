@@ -64,6 +64,11 @@ void Workspace::FollowLook(views::Settings& settings) {
     place.look = {settings.theme, settings.stage_view, settings.dock_view};
 }
 
+void Workspace::ShowFailure(views::Failure failure) {
+    failure_ = std::move(failure);
+    OpenScreen(views::Screen::kFailure);
+}
+
 void Workspace::PresentScript() {
     for (std::size_t i = script_index(); i < stack_.size(); ++i) {
         views::Place& lowest = stack_[i].places.front();
@@ -72,8 +77,7 @@ void Workspace::PresentScript() {
 }
 
 void Workspace::LeaveRun() {
-    run().lesson().FinishStep();
-    KeepChanges(stack_.back(), autosaves_);
+    SettleRun();
     deferred_intents_.clear();
 }
 
@@ -86,6 +90,7 @@ void Workspace::Show(OpenRun next, Placement placement) {
                                       : run().document().playback().speed());
     run().document().Pause();
     run().lesson().lesson_runner().SetRunning(false);
+    if (place().screen == views::Screen::kFailure) OpenScreen(views::Screen::kRun);
     next.places = top().places;
     const std::size_t run_count = stack_.size();
     const bool has_room = !IsScript(next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
@@ -115,6 +120,7 @@ void Workspace::PushOnStack(OpenRun next) {
         // Otherwise "Back to the sandbox" would lead from one sandbox to another.
         CloseFrom(SandboxIndex());
         closed_sandbox_.reset();
+        stored_sandbox_.reset();
     }
     stack_.push_back(std::move(next));
 }
@@ -158,14 +164,14 @@ raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
     KeepChanges(stack_.back(), autosaves_);
     const std::size_t first_closed = script_index();
     if (raft::sim::Status status = run().lesson().Do(command); !status.ok()) return status;
-    // The run object itself becomes the sandbox, because `drive` has a reference to its history.
-    OpenRun sandbox{std::move(stack_.back().run), top().places};
+    // The run object itself stays, because `drive` has a reference to its history.
+    OpenRun next{std::move(stack_.back().run), top().places};
     stack_.pop_back();
     opening_.reset();
     load_failure_.reset();
     deferred_intents_.clear();
     CloseFrom(first_closed);
-    PushOnStack(std::move(sandbox));
+    PushOnStack(std::move(next));
     return raft::sim::Status::Ok();
 }
 
@@ -250,9 +256,13 @@ void Workspace::AutosaveIfDue(raft::sim::Micros elapsed) {
     autosaves_.BeginWrite();
 }
 
-void Workspace::Flush() {
+void Workspace::SettleRun() {
     run().lesson().FinishStep();
     KeepChanges(stack_.back(), autosaves_);
+}
+
+void Workspace::Flush() {
+    SettleRun();
     autosaves_.Flush();
 }
 

@@ -13,7 +13,9 @@
 
 #include "app/core/runs/analyses.h"
 #include "app/core/workspace/open_run.h"
+#include "app/core/workspace/resume_point.h"
 #include "raft/course/catalog/student_progress.h"
+#include "render/state/app_state.h"
 #include "render/state/intent.h"
 #include "render/state/settings.h"
 
@@ -26,6 +28,8 @@ enum class Placement : std::uint8_t {
     kOnTop,    // The open runs stay: a search result, a scenario, or the run of a tool.
 };
 
+class Workspace;
+
 // A run that is being loaded. It is shown once its jobs are done, unless one fails or is canceled.
 struct Opening {
     OpenRun next{};
@@ -33,6 +37,9 @@ struct Opening {
     // If set, a side run is opened on top of `next`, and this queues the jobs that load it.
     std::function<void(Run&)> load_side_run{};
     std::unique_ptr<Run> side_run{};
+    std::function<void(Workspace&)> on_shown{};
+    // If set, it reports a failed or canceled job, in place of an error or a notice.
+    std::function<void(Workspace&, const raft::LocalizedText& error)> on_failure{};
 
     [[nodiscard]] Run& top() const { return side_run ? *side_run : *next.run; }
 };
@@ -53,6 +60,8 @@ class Workspace {
     // The run on screen.
     [[nodiscard]] Run& run() const { return *top().run; }
     [[nodiscard]] const OpenRun& top() const { return stack_.back(); }
+    // From the bottom.
+    [[nodiscard]] const std::vector<OpenRun>& open_runs() const { return stack_; }
     // The run that is shared and saved. That is `run()`, unless it is a scene: then it is the run
     // that has started the scene.
     [[nodiscard]] Run& saved_run() const;
@@ -76,9 +85,16 @@ class Workspace {
     [[nodiscard]] views::Place& place() { return run_places().back(); }
     [[nodiscard]] const views::Place& place() const { return top().places.back(); }
     [[nodiscard]] views::PlaceStack& run_places() { return stack_.back().places; }
+    // Those of `open_runs()[index]`.
+    [[nodiscard]] views::PlaceStack& places(std::size_t index) { return stack_[index].places; }
     // Returns the places of all open runs, from the bottom.
     [[nodiscard]] views::PlaceStack AllPlaces() const;
     void OpenScreen(views::Screen screen) { OpenScreenIn(run_places(), screen); }
+    // Opens `Screen::kFailure`, in place of what a link or a reload was to show.
+    void ShowFailure(views::Failure failure);
+    [[nodiscard]] const views::Failure& failure() const { return failure_; }
+    // Closes runs until `open_runs()[index]` is on screen.
+    void ReturnTo(std::size_t index);
     // After a return, gives `settings` the look that the place had. Then notes their look as that
     // of the place. Call it between a change of `settings` and a change of the place, in either
     // order.
@@ -123,14 +139,25 @@ class Workspace {
 
     // ---- Opening (workspace_opening.cpp) ----
 
+    // Returns a run of `script` whose jobs are yet to be done. It plays, unless the script pauses.
+    [[nodiscard]] OpenRun NewRun(LoadedScript script) const;
+    // Returns the run of `autosave` in the same way, paused. Of a damaged one, it offers the valid
+    // prefix instead, and returns an error.
+    [[nodiscard]] Result<Opening> OpeningOfAutosave(const Autosave& autosave);
+    // Drops whatever is being loaded or computed, and the offer of a valid prefix.
+    void CancelOpening();
     // Loads a run in slices, and then opens it. Returns an error if a job
     // fails at once; a later failure becomes the notice.
     Result<Done> Open(Opening opening);
-    // The same for `script`. An unfinished lesson resumes where `progress` has it, and any other
-    // script opens at `page`. For a damaged script it offers the valid prefix; an error becomes the
+    // Sets `Opening::on_failure` of the run that is still being loaded, if there is one.
+    void ReportLaterFailure(decltype(Opening::on_failure) report) {
+        if (opening_) opening_->on_failure = std::move(report);
+    }
+    // Like `Open`, for `script`. An unfinished lesson resumes where `progress` has it.
+    // For a damaged script it offers the valid prefix; an error becomes the
     // notice.
     void Open(OpenedScript script, Placement placement = Placement::kAlone,
-              const raft::course::StudentProgress& progress = {}, std::size_t page = 0);
+              const raft::course::StudentProgress& progress = {});
     // The same for the script that `request` names.
     void Open(const views::OpenScenario& request, const raft::course::StudentProgress& progress);
     // Opens dropped files: a script, or a JSON trace, which may have one file per server. REQUIRES:
@@ -139,8 +166,6 @@ class Workspace {
                      const raft::course::StudentProgress& progress = {});
     // Shows an autosaved run as it was left. If it is open, returns to it.
     void Resume(AutosaveId id);
-    // Shows this window's latest sandbox or, if it has had none, plays the default cluster.
-    void OpenSandbox();
     // The file of the script on screen, or of `load_failure()`; empty if it has none.
     [[nodiscard]] const std::string& watched_path() const;
     // Call when that file may have changed. Loads it at the same page. If it has a mistake, keeps
@@ -148,6 +173,18 @@ class Workspace {
     void ReloadFile();
     // Set until the user decides whether to open the valid prefix.
     [[nodiscard]] const std::optional<DamagedScript>& load_failure() const { return load_failure_; }
+
+    // ---- The sandbox (workspace_sandbox.cpp) ----
+
+    // Gives the window the sandbox of an earlier one. It is loaded when it is first needed.
+    void SetStoredSandbox(RunPoint point) { stored_sandbox_ = std::move(point); }
+    // The value for that call in a later window; nullopt until this one has loaded a sandbox.
+    [[nodiscard]] std::optional<RunPoint> SandboxPoint() const;
+    // Shows the sandbox as it was left. A first one is that of the tutorial.
+    void OpenSandbox();
+    // Returns the opening that does so. REQUIRES: the sandbox is not among `open_runs()`, and the
+    // result is passed to `Open`.
+    [[nodiscard]] Opening OpeningOfSandbox();
 
     // ---- Saving ----
 
@@ -158,6 +195,8 @@ class Workspace {
     [[nodiscard]] const Autosaves& autosaves() const { return autosaves_; }
     // Call once per frame; autosaves twice a second. `elapsed` is the time since the last call.
     void AutosaveIfDue(raft::sim::Micros elapsed);
+    // Finishes the step that is being animated, and queues the autosave of all changes.
+    void SettleRun();
     // Autosaves all changes, and waits for the writes.
     void Flush();
     // Whether some change is not yet known to be on disk.
@@ -185,9 +224,7 @@ class Workspace {
     bool Push(std::unique_ptr<Run> next);
     // Closes `run()`, and shows the one below it as it was left. Does nothing if there is none.
     void Return();
-    // Returns until the run at `index` of the stack is on screen.
-    void ReturnTo(std::size_t index);
-    // The same, and closes the tools above that run.
+    // Like `ReturnTo`, and closes the tools above that run.
     void ReturnToRun(std::size_t index);
     void ReturnToScript() { ReturnTo(script_index()); }
     // Call before `run()` leaves the screen. Autosaves it, and drops what was waiting.
@@ -196,24 +233,24 @@ class Workspace {
     // write, because a script may replace its cluster, and the actions with it, in any frame.
     void KeepNewActions();
 
-    // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
-    // It keeps that script's seed.
+    // Executes a `cluster` command. The new cluster replaces the script on screen, and has its
+    // seed.
     raft::sim::Status StartCluster(const raft::sim::Command& command);
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);
-    // Returns a run of `script` whose jobs are yet to be done. It plays, unless the script pauses.
-    [[nodiscard]] OpenRun NewRun(LoadedScript script) const;
     void Load(OpenRun next, Placement placement);
     void Restart();
     void Resize(std::uint32_t voter_count);  // See `views::ResizeCluster`.
+    void SetSandboxRules(const raft::BugSet& rules);
 
     [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
 
     std::vector<OpenRun> stack_{};  // From the bottom; never empty. It has at most one sandbox.
-    // The latest sandbox, while it is not in the stack. It may have no autosave, and keeps its undo
-    // stack.
+    // The sandbox, while it is not in the stack. It may have no autosave, and keeps its undo stack.
     std::optional<OpenRun> closed_sandbox_{};
+    std::optional<RunPoint> stored_sandbox_{};  // The sandbox, until it has been loaded.
+    views::Failure failure_{};
     std::optional<Opening> opening_{};
     Autosaves autosaves_{};
     Analyses analyses_{};

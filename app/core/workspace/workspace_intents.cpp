@@ -93,7 +93,15 @@ struct Workspace::IntentHandler {
             KindOf(command) != raft::sim::CommandKind::kQuestion)
             lesson.DiscardUndoneFuture();
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
+        const raft::sim::BranchId branch = run.history().branch();
         run.jobs().Do(command, on_error);
+        // Nor does it show why the branch has changed, unless the step has made or removed that.
+        const auto& branches = run.history().branches();
+        if (!step.empty() && !is_redo && run.history().branch() != branch &&
+            !branches[branch].is_pruned) {
+            document.SetNotice(
+                {raft::FormatText(_("Undone on another branch: {step}"), {{"step", step}})});
+        }
         // The picture does not show what happened to an action that lies ahead, or to a bookmark.
         if (!step.empty() && run.history().position() == position &&
             document.notice().text.empty()) {
@@ -180,6 +188,9 @@ struct Workspace::IntentHandler {
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
     void operator()(views::OpenSandbox /*intent*/) const { workspace.OpenSandbox(); }
+    void operator()(const views::SetSandboxRules& set) const {
+        workspace.SetSandboxRules(set.changed_rules);
+    }
     void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
     void operator()(views::Return /*intent*/) const {
         if (!CloseScreenIn(workspace.run_places())) workspace.Return();
@@ -218,8 +229,10 @@ struct Workspace::IntentHandler {
     // ---- Jobs ----
 
     void operator()(views::CancelJob /*intent*/) const {
-        if (std::exchange(workspace.opening_, std::nullopt)) {
-            document.SetNotice({_("Cancelled. Nothing was changed."), raft::explain::Tone::kPlain});
+        if (const auto opening = std::exchange(workspace.opening_, std::nullopt)) {
+            const raft::MsgId message = _("Cancelled. Nothing was changed.");
+            if (opening->on_failure) return opening->on_failure(workspace, message);
+            document.SetNotice({message, raft::explain::Tone::kPlain});
         } else if (!run.jobs().done()) {
             workspace.deferred_intents_.clear();
             run.jobs().Cancel();

@@ -22,9 +22,9 @@ static raft::LocalizedText ErrorIn(const std::string& path,
                             {{"source", ShownPath(path)}, {"sentence", problem.message}});
 }
 
-// Whether `script` is a sandbox that is not from a saved run.
-static bool IsNewSandbox(const LoadedScript& script) {
-    return script.kind == RunKind::kSandbox && script.source_text.empty();
+// Whether `script` is a free run that is not from a file.
+static bool IsNewCluster(const LoadedScript& script) {
+    return IsFreeRun(script.kind) && script.source_text.empty();
 }
 
 // ---- Loading ----
@@ -44,24 +44,36 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
         return StepOpening(step);
     }
     Opening loaded = *std::exchange(opening_, std::nullopt);
-    if (jobs.failure()) return Error{*jobs.failure()};
-    OpenRun& next = loaded.next;
-    next.start = next.run->document().start();
-    if (next.autosave.id != 0) {
-        if (const auto& problem = next.run->document().script_problem()) {
-            // The valid part becomes a new run, so it never takes the place of the whole.
-            Open(TruncateBeforeLine(next.run->script(), problem->line_number,
-                                    ErrorIn(autosaves_.PathOf(next.autosave.id), *problem)));
-            return Done{};
-        }
-        next.autosaved_revision = next.run->revision();
+    if (jobs.failure()) {
+        if (!loaded.on_failure) return Error{*jobs.failure()};
+        loaded.on_failure(*this, *jobs.failure());
+        return Done{};
     }
+    OpenRun& next = loaded.next;
+    if (const auto& problem = next.run->document().script_problem();
+        problem && next.autosave.id != 0 && next.run->script().is_resumed) {
+        if (next.run->script().kind == RunKind::kSandbox) stored_sandbox_.reset();
+        // The valid part becomes a new run, so it never takes the place of the whole.
+        Open(TruncateBeforeLine(next.run->script(), problem->line_number,
+                                ErrorIn(autosaves_.PathOf(next.autosave.id), *problem)));
+        return Done{};
+    }
+    NoteLoaded(next);
     next.run->lesson().SetNarrates(run().lesson().narrates());
     Show(std::move(next), loaded.placement);
     // A side run returns to its page, and not to the screen from which a link has opened both.
     if (loaded.side_run) OpenScreen(views::Screen::kRun);
     Push(std::move(loaded.side_run));
+    if (loaded.on_shown) loaded.on_shown(*this);
     return Done{};
+}
+
+void Workspace::CancelOpening() {
+    opening_.reset();
+    load_failure_.reset();
+    deferred_intents_.clear();
+    if (!run().jobs().done()) run().jobs().Cancel();
+    run().lesson().FinishStep();
 }
 
 OpenRun Workspace::NewRun(LoadedScript script) const {
@@ -69,9 +81,21 @@ OpenRun Workspace::NewRun(LoadedScript script) const {
     if (IsSavedRun(script.source_text))
         next.file = {script.file_path, raft::Fnv1a(script.source_text)};
     // A new sandbox waits, so that nobody misses the first election.
-    if (!script.is_resumed && !IsNewSandbox(script)) next.run->document().Play();
+    if (!script.is_resumed && !IsNewCluster(script)) next.run->document().Play();
     next.run->Begin(std::move(script));
     return next;
+}
+
+Result<Opening> Workspace::OpeningOfAutosave(const Autosave& autosave) {
+    OpenedScript opened = OpenAutosave(autosave, autosaves_.PathOf(autosave.record.id));
+    if (const auto* error = std::get_if<Error>(&opened)) return *error;
+    if (const auto* damaged = std::get_if<DamagedScript>(&opened)) {
+        Open(*damaged);
+        return Error{damaged->error};
+    }
+    Opening opening{NewRun(std::get<LoadedScript>(std::move(opened)))};
+    AttachAutosave(opening.next, autosave.record);
+    return opening;
 }
 
 void Workspace::Load(OpenRun next, Placement placement) {
@@ -82,7 +106,7 @@ void Workspace::Load(OpenRun next, Placement placement) {
 // ---- Opening ----
 
 void Workspace::Open(OpenedScript opened, Placement placement,
-                     const raft::course::StudentProgress& progress, std::size_t page) {
+                     const raft::course::StudentProgress& progress) {
     if (const auto* error = std::get_if<Error>(&opened))
         return run().document().ReportFileError(error->message);
     if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
@@ -92,9 +116,8 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     }
     OpenRun next = NewRun(std::get<LoadedScript>(std::move(opened)));
     const LoadedScript& script = next.run->script();
-    if (!RecordsAnswers(script.kind)) {
-        if (page > 0) next.run->jobs().ResumeAt(page);
-    } else if (const auto left_at = PlaceIn(script, progress); left_at.page > 1) {
+    if (const auto left_at = PlaceIn(script, progress);
+        RecordsAnswers(script.kind) && left_at.page > 1) {
         next.run->lesson().lesson_runner().SetAnswers(left_at.answers);
         next.run->jobs().ResumeAt(next.run->ExistingPage(left_at.page));
     }
@@ -132,23 +155,18 @@ void Workspace::Resume(AutosaveId id) {
     if (closed_sandbox_ && is_wanted(*closed_sandbox_)) return OpenSandbox();
     const auto autosave = autosaves_.Read(id);
     if (!autosave.ok()) return run().document().ReportFileError(autosave.error());
-    OpenedScript opened = OpenAutosave(autosave.value(), autosaves_.PathOf(id));
-    auto* const script = std::get_if<LoadedScript>(&opened);
-    if (script == nullptr) return Open(std::move(opened));
-    OpenRun next = NewRun(std::move(*script));
-    next.autosave = autosave.value().record;
-    next.file = next.autosave.file;
-    ForgetEditedFile(next);
-    Load(std::move(next), Placement::kAlone);
+    auto opening = OpeningOfAutosave(autosave.value());
+    if (opening.ok()) return Load(std::move(opening.value().next), Placement::kAlone);
+    if (!load_failure_) run().document().ReportFileError(opening.error());
 }
 
 // ---- Reloading ----
 
 // Whether the script of `open` is from a file that Save has not written. Only a saved run opens as
-// a sandbox, which spares each frame the checksum of a text that may have megabytes.
+// a free run, which spares each frame the checksum of a text that may have megabytes.
 static bool HasWrittenScript(const OpenRun& open) {
     const LoadedScript& script = open.run->script();
-    return !script.file_path.empty() && script.kind != RunKind::kSandbox;
+    return !script.file_path.empty() && !IsFreeRun(script.kind);
 }
 
 const std::string& Workspace::watched_path() const {
@@ -195,35 +213,21 @@ void Workspace::ReloadFile() {
 
 // ---- Starting again ----
 
-// Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.
-static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
-                                const raft::sim::MakeCluster& start) {
+// Returns a cluster that begins with `start`, and has the seed and current options of `run`.
+static LoadedScript NewClusterLike(const Run& run, const raft::sim::MakeCluster& start) {
     namespace sim = raft::sim;
+    const sim::Cluster& cluster = run.cluster();
     std::vector<sim::Command> commands =
         sim::CommandsToReach(sim::ChosenOptions(cluster.simulation()), start.initial_membership);
     commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
-    return SandboxScript(commands);
-}
-
-void Workspace::OpenSandbox() {
-    if (SandboxIndex() < stack_.size()) return ReturnToRun(SandboxIndex());
-    // A lecturer comes back to the slide, or to the screen that covers it.
-    const Placement placement =
-        script_run().script().kind == RunKind::kLecture ? Placement::kOnTop : Placement::kAlone;
-    if (placement == Placement::kAlone) OpenScreen(views::Screen::kRun);
-    if (closed_sandbox_) {
-        ForgetEditedFile(*closed_sandbox_);
-        return Show(*std::exchange(closed_sandbox_, std::nullopt), placement);
-    }
-    // With this seed, the first election has one candidate, as in the tutorial.
-    Load(NewRun(SandboxScript({raft::sim::SetSeed{10}, raft::sim::MakeCluster{}})), placement);
+    return NewClusterScript(commands, run.script().kind);
 }
 
 void Workspace::Resize(std::uint32_t voter_count) {
     const raft::sim::MakeCluster start{{.voter_count = voter_count}};
     if (auto error = run().lesson().RejectionReason(start); !error.empty())
         return run().document().ReportError(std::move(error));
-    OpenRun next = NewRun(SandboxLike(run().cluster(), start));
+    OpenRun next = NewRun(NewClusterLike(run(), start));
     if (run().document().playback().playing()) next.run->document().Play();
     Load(std::move(next), Placement::kInPlace);
 }
@@ -231,8 +235,7 @@ void Workspace::Resize(std::uint32_t voter_count) {
 void Workspace::Restart() {
     const Run& old = script_run();
     LoadedScript script = old.script();
-    if (IsNewSandbox(script))
-        script = SandboxLike(old.cluster(), {old.cluster().initial_membership()});
+    if (IsNewCluster(script)) script = NewClusterLike(old, {old.cluster().initial_membership()});
     OpenRun next = NewRun(std::move(script));
     old.document().playback().playing() ? next.run->document().Play()
                                         : next.run->document().Pause();

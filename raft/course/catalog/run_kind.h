@@ -6,7 +6,8 @@
 namespace raft::course {
 
 enum class RunKind : std::uint8_t {
-    kSandbox,         // The user's own cluster, without a script.
+    kSandbox,         // The user's own cluster, without a script. A window has only one.
+    kOtherFreeRun,    // Like that, but beside it: a link's run, a saved run or a new cluster.
     kScenario,        // Any script that is none of the following.
     kLecture,         // A script that begins with a slide.
     kCourseLesson,    // A numbered lesson.
@@ -15,6 +16,11 @@ enum class RunKind : std::uint8_t {
     kCounterexample,  // The steps that the model checker has found.
     kInset,           // The cluster on the start page.
 };
+
+// Whether it has no script to follow, only actions to replay.
+[[nodiscard]] constexpr bool IsFreeRun(RunKind kind) {
+    return kind == RunKind::kSandbox || kind == RunKind::kOtherFreeRun;
+}
 
 // Whether the student's answers are recorded, to resume a lesson or to schedule a review.
 [[nodiscard]] constexpr bool RecordsAnswers(RunKind kind) {

@@ -1481,10 +1481,26 @@ bool LessonRunner::HasTaskActions(const sim::History& history) const {
 }
 
 std::vector<std::string> LessonRunner::TaskCommandsSoFar(const sim::History& history) const {
-    if (pages_.empty() || current_page().kind != Page::Kind::kTask || !Is<OpenTask, Waiting>() ||
+    if (pages_.empty() || current_page().kind != Page::Kind::kTask || !Is<OpenTask, Waiting>())
+        return {};
+    return CommandsSincePage(history);
+}
+
+std::vector<std::string> LessonRunner::CommandsSincePage(const sim::History& history) const {
+    if (pages_.empty() || ended() || !Is<OpenTask, Waiting, Feedback>() ||
         !GoesThrough(history, history.cursor(), current_page().cursor))
         return {};
     return sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position);
+}
+
+std::vector<std::size_t> LessonRunner::ChosenIndexes() const {
+    std::vector<std::size_t> indexes;
+    if (pages_.empty() || current_page().supposed_choice) return indexes;
+    const std::vector<bool>& is_chosen = current_page().chosen_index;
+    for (std::size_t i = 0; i < is_chosen.size(); ++i) {
+        if (is_chosen[i]) indexes.push_back(i);
+    }
+    return indexes;
 }
 
 void LessonRunner::KeepTaskAttempt(const sim::History& history) {

@@ -49,6 +49,11 @@ class LessonRunner {
     [[nodiscard]] std::optional<sim::Position> side_run_start() const {
         return Is<LeftPage>() ? std::optional(As<LeftPage>()->start) : std::nullopt;
     }
+    // Call when the history of a side run has been replaced by one that has `count` actions before
+    // its start.
+    void SetActionCountAtSideRun(std::uint64_t count) {
+        As<LeftPage>()->start.action_count = count;
+    }
     // Returns whether the page shows a cluster that a side run could copy.
     [[nodiscard]] bool HasClusterForSideRun() const;
     // Returns whether `HasClusterForSideRun` holds, and neither a question nor a task is open.
@@ -192,6 +197,16 @@ class LessonRunner {
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current task, which may have solved it.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
+    // The same on any page that is shown, also after the task has failed.
+    [[nodiscard]] std::vector<std::string> CommandsSincePage(const sim::History& history) const;
+    // Returns whether the user has gone back in time from the page that is shown.
+    [[nodiscard]] bool IsBeforePage(const sim::History& history) const {
+        return !pages_.empty() && Is<Waiting>() &&
+               history.position() < current_page().cursor.position;
+    }
+    // Returns the choices of the last answer to the current question, unless the student has since
+    // asked to watch another.
+    [[nodiscard]] std::vector<std::size_t> ChosenIndexes() const;
     // Call after each action of the user, before `AfterAct`. In an open task, saves the attempt,
     // unless its commands are a prefix of the saved attempt or of `SavedSolution`.
     void KeepTaskAttempt(const sim::History& history);

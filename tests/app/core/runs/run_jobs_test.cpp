@@ -133,8 +133,7 @@ TEST_CASE("run: a link to far away is followed while one looks on") {
     core::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
     views::UiState ui;
     const std::string far = "#&do=seed+2;cluster+5;load+1000/s;20s";
-    CheckWork(workspace, [&] { core::OpenLink(workspace, ui, far); });
-    CHECK(ui.toast_text.empty());
+    CheckWork(workspace, [&] { CHECK(core::OpenLink(workspace, ui, far).ok()); });
     CHECK(workspace.run().cluster().now() == 20 * raft::sim::kSecond);
     const auto link = core::ParseLink(far);
     const auto there =

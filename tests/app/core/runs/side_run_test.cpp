@@ -330,8 +330,6 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     Type(workspace, "crash S1");
     CHECK(workspace.run().narration().slide.title.english() == "What if S1 crashes?");
     CHECK_FALSE(workspace.run().playing());
-    // A restart of the program resumes the slides.
-    CHECK(core::LastShownOf(workspace) == "0 1 test.raft");
     int press_count = 0;
     for (; !workspace.run().cluster().leader(); ++press_count) {
         REQUIRE(press_count < 40);
@@ -383,7 +381,7 @@ TEST_CASE("side run: a new cluster ends it and its lesson, and it stays in Recen
     Type(workspace, "crash S1");
     Type(workspace, "cluster 5");
     CHECK(workspace.origin() == nullptr);
-    CHECK(workspace.saved_run().script().kind == raft::course::RunKind::kSandbox);
+    CHECK(workspace.saved_run().script().kind == raft::course::RunKind::kOtherFreeRun);
     workspace.Apply(views::ResumeRun{workspace.autosaves().List().back().id});
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }

@@ -322,7 +322,7 @@ TEST_CASE("scenarios: a syntax error has its line and column") {
 TEST_CASE("scenarios: a seed override applies wherever the script sets its seed or cluster") {
     const auto seed_after = [](std::string_view text) {
         core::LoadedScript loaded = ScriptOf(text);
-        core::OverrideSeed(loaded.script, 42);
+        core::OverrideSeed(loaded, 42);
         core::Workspace workspace(loaded);
         return workspace.saved_run().cluster().seed();
     };

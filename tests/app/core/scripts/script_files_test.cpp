@@ -65,14 +65,15 @@ TEST_CASE("script files: what is no script gets one sentence that says what it i
 TEST_CASE("script files: the good part is left alone when nobody wants it") {
     const TempDir folder;
     folder.Write("x.raft", "crash S1\ncrsh S2\n");
-    auto opened = core::StartWorkspace({.file = folder.At("x.raft")}, {}, folder.autosave_folder());
+    views::UiState ui;
+    auto opened = core::StartWorkspace({.file = folder.At("x.raft")}, ui, folder.autosave_folder());
     REQUIRE(opened.ok());
     REQUIRE(opened.value().load_failure().has_value());
     opened.value().Apply(views::ResolveDamagedFile{false});
     CHECK_FALSE(opened.value().load_failure().has_value());
     CHECK(opened.value().run().script().path_or_id == core::kDefaultScenario);
     CHECK_FALSE(
-        core::StartWorkspace({.file = folder.At("none.raft")}, {}, folder.autosave_folder()).ok());
+        core::StartWorkspace({.file = folder.At("none.raft")}, ui, folder.autosave_folder()).ok());
 }
 
 TEST_CASE("script files: a changed file is reported once, after it has stopped changing") {

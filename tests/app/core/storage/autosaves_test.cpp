@@ -92,7 +92,7 @@ TEST_CASE("autosaves: a run is written twice a second, and the next start resume
     CHECK(saved_after(1) != first);
 
     views::UiState ui;
-    ui.settings.last_shown = LastShownOf(workspace);
+    NoteResumePoint(workspace, ui);
     auto opened = core::StartWorkspace({}, ui, folder.autosave_folder());
     REQUIRE(opened.ok());
     core::Run& run = opened.value().run();
@@ -100,8 +100,7 @@ TEST_CASE("autosaves: a run is written twice a second, and the next start resume
     CHECK(EndsOf(run.history()) == EndsOf(workspace.run().history()));
     CHECK(SavedRunText(run) == SavedRunText(workspace.run()));
     CHECK_FALSE(run.playing());
-    CHECK(run.document().notice().text.english() ==
-          "Resumed your run at " + raft::explain::TimeText(workspace.run().cluster().now()) + ".");
+    CHECK(run.document().was_resumed());
     opened.value().Apply(views::RunCommandText{"crash S3"});
     opened.value().Flush();
     REQUIRE(AutosavesIn(folder).size() == 1);

@@ -36,7 +36,8 @@ UiState Unusual() {
     ui.settings.show_start_page_at_launch = ui.settings.uses_single_key_shortcuts = false;
     ui.settings.side_panel_width = 400;
     ui.settings.logs_height = 300;
-    ui.settings.last_shown = "0 3 my lecture.raft";
+    ui.settings.resume_point = R"({"runs":[{"source":"my lecture.raft"}]})";
+    ui.settings.sandbox_point = R"({"autosave":7})";
     raft::course::StudentProgress& progress = ui.progress;
     progress.completed_ids = {"figure-8"};
     progress.FinishLesson("lesson-01", 20'000);
@@ -60,7 +61,7 @@ TEST_CASE("settings: every value round-trips through text") {
 
     CHECK(core::SettingsText(ui) == text);
     CHECK(ui.settings.custom_server_positions == unusual.settings.custom_server_positions);
-    CHECK(ui.settings.last_shown == unusual.settings.last_shown);
+    CHECK(ui.settings == unusual.settings);
     CHECK(ui.progress.places == unusual.progress.places);
     CHECK(ui.progress.results == unusual.progress.results);
     CHECK(ui.progress.review == unusual.progress.review);

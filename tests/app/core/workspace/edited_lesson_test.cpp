@@ -41,8 +41,8 @@ struct Student {
         if (medium == Medium::kFile) {
             workspace.Open(views::OpenScenario{folder.At("own.raft")}, ui.progress);
         } else {
-            core::OpenLink(workspace, ui, core::FormatLink(link),
-                           {.is_for_student = true, .downloaded_path = folder.At("own.raft")});
+            (void)core::OpenLink(workspace, ui, core::FormatLink(link),
+                                 {.is_for_student = true, .downloads = {{link.script_url, text}}});
         }
         Settle();
     }
@@ -95,8 +95,7 @@ TEST_CASE("edited lesson: the desktop program resumes a link, as the web app doe
     const core::Link link{.embedded_script = LessonText(6, "Reworded")};
     const std::string text = core::FormatLink(link);
     for (const bool starts_afresh : {false, true}) {
-        const core::StartOptions options{
-            .file = text, .link = link, .starts_afresh = starts_afresh};
+        const core::StartOptions options{.file = text, .starts_afresh = starts_afresh};
         student.workspace = std::move(core::StartWorkspace(options, student.ui, "").value());
         student.workspace.FinishWork();
         CHECK(student.narration().page == (starts_afresh ? 1 : 5));

@@ -76,7 +76,7 @@ class Student {
     }
     void RestartProgram() {
         workspace_->Flush();
-        ui_.settings.last_shown = LastShownOf(*workspace_);
+        NoteResumePoint(*workspace_, ui_);
         const std::string settings = core::SettingsText(std::exchange(ui_, {}));
         REQUIRE(core::ApplySettings(settings, ui_).empty());
         Start({});
@@ -109,19 +109,19 @@ class Student {
 
 }  // namespace
 
-TEST_CASE("lesson progress: a lesson resumes at its page, and its open task starts again") {
+TEST_CASE("lesson progress: a lesson resumes at its page, with the attempt at its open task") {
     Student student;
     student.Answer(0);
     student.ReadOn(State::kTask);
     const std::size_t page = student.narration().page;
-    const std::string start_of_task = student.state();
     student.Type("pause S3");
     student.Wait(kSecond / 10);
+    const std::string attempt = student.state();
 
     student.RestartProgram();
     CHECK(student.narration().page == page);
     CHECK(student.narration().prompt.english() == "Make S1 the leader again.");
-    CHECK(student.state() == start_of_task);
+    CHECK(student.state() == attempt);
     student.Type("timeout S1");
     student.Wait(5 * kSecond);
     CHECK(student.narration().state == State::kTaskDone);
