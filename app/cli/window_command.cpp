@@ -57,7 +57,8 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     core::StartOptions& start = options.start;
     SpeedChoice speed_choice;
     bool print_version = false;
-    args.Add("--new", start.starts_afresh, _("Resume neither the last run nor a lesson"));
+    args.Add("--new", start.starts_afresh,
+             _("Resume neither the last run, the sandbox nor a lesson"));
     args.Add("--at", DurationSyntax("300ms"), start.start_time,
              _("Skip to this time, such as 300ms"));
     args.Add("--speed", SpeedSyntax(), speed_choice,

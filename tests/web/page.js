@@ -1329,8 +1329,8 @@ const waitForRunning = (...wanted) => waitInPage(`views ${wanted} to run`,
         inside('iframe').filter(Boolean).length === 1, `${wanted}`);
 const waitForSlide = number => waitInPage(`slide ${number}`, one => slide === one, number);
 
-require('./reload.js')(
-    {browser: () => browser, deckOf, name, reload, run, site, testAll, waitForStart, waitForText, waitInPage});
+require('./reload.js')({browser: () => browser, deckOf, name, reload, run, site, testAll, waitForAnnouncement,
+                       waitForStart, waitForText, waitInPage});
 
 testExtended('in a deck, only the visible view runs, and the clicker passes through', async () => {
   const links = [`${kLesson}&page=12&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];

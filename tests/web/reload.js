@@ -1,6 +1,6 @@
 // The cases of tests/web/page.js on Reload, Back and Forward, the one sandbox, and links that fail.
 // tests/screen/resume_test.cpp tests the same without a browser.
-/* global answer, canvas, content, dialog, draw, entry, hasLayout, inside, isOpening, openFiles,
+/* global answer, canvas, content, dialog, draw, entry, hasLayout, heard, inside, isOpening, openFiles,
           program, read, root, shown, slides */
 'use strict';
 const assert = require('assert/strict');
@@ -43,11 +43,13 @@ function addControls() {
     window.settle();
     const {now_us: time, servers, messages} = answer('state');
     const cluster = servers.map(({up, role, term, last_index: last, commit}) => [up, role, term, last, commit]);
+    // Nor has it the texts of pages, so that its latest step may reach further back.
+    const text = content.querySelector('.narration .texts')?.textContent ?? '';
     const isTool = !read('place_name').startsWith('screen 0');
     return {
       place: `${document.title}, ${root.classList[0]}, presented: ${hasLayout('presented')}, ` +
              (isTool ? read('address') : ''),
-      moment: JSON.stringify([time, cluster, messages.length, content.querySelector('.narration .texts')?.textContent]),
+      moment: JSON.stringify([time, cluster, messages.length, text.replace(/(your own run).*/, '$1')]),
     };
   };
 }
@@ -58,7 +60,8 @@ const lessonOf = word => `# title: Homework\n# lesson: X\ncluster 3\n${[1, 2, 3]
 // A static server sends no other header about caching, so a browser keeps such a file for weeks.
 const kStaticServer = {'Last-Modified': 'Mon, 01 Jan 2024 00:00:00 GMT'};
 
-module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForStart, waitForText, waitInPage}) => {
+module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForAnnouncement, waitForStart, waitForText,
+                   waitInPage}) => {
   const open = async address => {
     await browser().go(address);
     await waitForStart();
@@ -73,7 +76,10 @@ module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForSta
   const choose = words => run(one => window.choose(one), words);
   const pressButton = label => waitInPage(`the button "${label}"`, one => window.pressButton(one), label);
   const look = () => run(() => window.look());
-  const caption = () => run(() => (window.settle(), document.getElementById('text').textContent));
+  const expectCaption = async text => {
+    await waitForAnnouncement(text);
+    await run(() => { heard.length = 0; });
+  };
   const savedRun = () => run(() => JSON.parse(read('sandbox_point'))['saved-run']);
   async function navigate(step, ...values) {
     const before = await run(() => entry.index);
@@ -99,13 +105,14 @@ module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForSta
     for (const again of ['?second', '?third', null]) {
       await pressButton('Open the sandbox');
       if (again !== '?second') await run(() => window.type('r', true));
-      assert.match(await caption(), /There is no leader/);
+      await expectCaption('There is no leader.');
       await expectSameAfterReload();
+      await expectCaption('There is no leader.');
       // Up to the second election; the later rows need menus on the canvas.
       for (const [, inputs, expected] of rows.slice(0, 11)) {
         const command = {'**Write to S3**': 'put x 1', '**Crash S3**': 'crash S3'}[inputs];
         await (command ? choose(command) : type(...Array(Number(/×(\d)/.exec(inputs)?.[1] ?? 1)).fill('ArrowRight')));
-        assert.ok((await caption()).includes(expected), `${expected} is not in: ${await caption()}`);
+        await expectCaption(expected);
       }
       if (again) await open(url + again);
     }

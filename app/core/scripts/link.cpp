@@ -87,7 +87,8 @@ constexpr std::array<std::pair<views::Screen, std::string_view>, 4> kLinkedScree
 
 constexpr std::array<LinkParameter, 15> kLinkParameters{
     {{"src", "https://example.org/demo.raft",
-      "Download the script from this URL. Web app only. A script on another site needs "
+      "Download the script from this URL, at every visit. Web app only. A script on another site "
+      "needs "
       "cross-origin access (CORS).",
       [](const std::string& value, Link& link) {
           link.script_url = value;
