@@ -104,7 +104,7 @@ function currentLink() {
 
 // A static server says nothing about caching, so a browser would keep a lecturer's file for days.
 // Asking whether it has changed is not enough either, since some servers compare whole seconds.
-const fetchScript = url => fetch(url, {cache: 'no-store', signal: AbortSignal.timeout(10000)})
+const fetchScript = (url, timeout) => fetch(url, {cache: 'no-store', signal: AbortSignal.timeout(timeout)})
     .then(async answer => ({url, status: answer.status, text: await answer.text()}))
     .catch(({name}) => ({url, status: name === 'TimeoutError' ? -1 : 0}));
 
@@ -124,7 +124,8 @@ async function openEntry(module) {
   const urls = module.ccall('urls_of_entry', 'string', ['string'], [link]).split('\n').filter(Boolean);
   if (urls.length > 0) {
     progressBar.hidden = false;
-    const scripts = await Promise.all(urls.map(fetchScript));
+    // The start page needs a script only to offer it, and so does not wait as long.
+    const scripts = await Promise.all(urls.map(url => fetchScript(url, link ? 10000 : 2000)));
     if (entry.key !== opened.key) return;  // The user has gone on meanwhile.
     for (const script of scripts) addDownload(module, script);
   }

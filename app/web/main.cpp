@@ -311,11 +311,9 @@ app::core::ResumePoint WebApp::PointOfEntry(const std::string& link) const {
 void WebApp::OpenEntry(const std::string& link) {
     const app::core::ResumePoint point = PointOfEntry(link);
     const bool is_first = !std::exchange(has_opened_entry, true);
-    if (!point.runs.empty()) {
-        if (const auto look = app::core::ParseLink(point.link_look); look.ok() && is_first)
-            app::core::ApplyLinkLook(look.value(), ui);
-        return app::core::Restore(point, workspace, ui, downloads);
-    }
+    if (const auto look = app::core::ParseLink(point.link_look); look.ok() && is_first)
+        app::core::ApplyLinkLook(look.value(), ui);
+    if (!point.runs.empty()) return app::core::Restore(point, workspace, ui, downloads);
     if (link.empty() && is_first) return;
     // A tool that an address opens was opened from no run, so it leads back to the start page.
     if (is_first) workspace.OpenScreen(Screen::kStart);
@@ -569,11 +567,14 @@ EMSCRIPTEN_KEEPALIVE const char* place_name() {
     return web_app->returned_string.c_str();
 }
 
-// Returns where the user is, or "" if that is no place to return to.
+// Returns where the user is. After a failure, that is the point that a reload is to try again.
 EMSCRIPTEN_KEEPALIVE const char* resume_point() {
     const app::core::Workspace& workspace = web_app->workspace;
-    web_app->returned_string =
-        HasResumePoint(workspace) ? TextOf(ResumePointOf(workspace, web_app->ui)) : "";
+    app::core::ResumePoint point = HasResumePoint(workspace)
+                                       ? ResumePointOf(workspace, web_app->ui)
+                                       : app::core::ParseResumePoint(PassedText("point"));
+    point.link_look = app::core::LinkLookOf(web_app->ui);
+    web_app->returned_string = TextOf(point);
     return web_app->returned_string.c_str();
 }
 

@@ -352,7 +352,7 @@ class NarrationStrip {
         }
         // A phone has no room for this link at the right end.
         if (narration_.in_side_run && IsNarrow() && !scrolls_) {
-            const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Sandbox")),
+            const LinkResult link = TextLink(view_, "###tell-sandbox", view_.Say(_("Panels")),
                                              {footer.min.x, y}, link_style);
             if (link.clicked) view_.PostIntent(ShowAllPanels{});
             free_area.min.x += link.width + theme_.spacing.medium;

@@ -372,7 +372,7 @@ class PageWriter {
         const bool narrow = room_.is_narrow && !room_.scrolls;
         if (narration_.in_side_run) {
             if (!narrow)
-                links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, AskForAllPanels});
+                links.push_back({"###tell-sandbox", _("Show all panels"), {}, AskForAllPanels});
             AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())

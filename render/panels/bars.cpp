@@ -888,9 +888,8 @@ std::string TopBarTitle(const View& view) {
     }
     // A title such as "Replicated is not committed" would answer the question.
     if (narration.is_open_question) return view.Say(_("Question"));
-    return view.app_state.script_path_or_id.empty()
-               ? ""
-               : view.app_state.title.In(view.ui.settings.language);
+    return narration.kind == RunKind::kSandbox ? ""
+                                               : view.app_state.title.In(view.ui.settings.language);
 }
 
 std::vector<std::string> StatusTexts(const View& view) {

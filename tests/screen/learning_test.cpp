@@ -635,7 +635,7 @@ TEST_CASE("learning: a side run keeps the lesson's plain layout; panels appear o
     student.Wait(0);
     CHECK(Student::Sees("This is your own run."));
     CHECK_FALSE(Student::Sees("Events"));
-    student.Click("Openinsandbox");
+    student.Click("Showallpanels");
     CHECK(Student::Sees("Events"));
     student.driver.Click({24, 24});
     student.Wait(0);

@@ -359,6 +359,8 @@ TEST_CASE("sandbox: no other run takes its place") {
         window.Open(source);
         if (window.run().script().kind != RunKind::kSandbox) window.Type("cluster 4");
         window.Restart();
+        if (window.run().script().kind != RunKind::kSandbox) window.Type("put theirs 2");
+        window.Restart();
         window.Do(views::OpenSandbox{});
         CHECK(SavedRunText(window.run()) == mine);
     }
@@ -443,6 +445,38 @@ TEST_CASE("resume: the start page leads back to the tool that was open") {
     window.Click("Back to the experiment");
     CHECK(window.workspace->place().screen == Screen::kExperiments);
     CHECK(window.ui.experiment_arguments == arguments);
+}
+
+TEST_CASE("resume: Back keeps the actions that an open run has had since a restart") {
+    const TempDir folder;
+    Window window(folder, {.file = "#do=crash+S2;300ms"});
+    window.Type("put a 1");
+    const core::ResumePoint earlier = ResumePointOf(*window.workspace, window.ui);
+    window.Restart();
+    window.Type("put b 2");
+    window.Save();
+    Restore(earlier, *window.workspace, window.ui);
+    CHECK(raft::HasSubstring(SavedRunText(window.run()), "put b 2"));
+    CHECK(window.Shows("Shared run"));
+}
+
+TEST_CASE("resume: a scenario still says that the user has changed it") {
+    const TempDir folder;
+    Window window(folder, {.file = "first-election"});
+    window.Type("set prevote on");
+    window.Restart();
+    CHECK(window.Shows("You have changed this run"));
+}
+
+TEST_CASE("resume: a lecture that is gone does not hide the sandbox on top of it") {
+    const TempDir folder;
+    folder.Write("lecture.raft", kLecture);
+    Window window(folder, {.file = folder.At("lecture.raft")});
+    window.Do(views::OpenSandbox{});
+    REQUIRE(window.workspace->open_runs().size() == 2);
+    std::filesystem::remove(folder.At("lecture.raft"));
+    window.Restart();
+    CHECK(PlaceOf(window) == "Sandbox, screen 0 presented");
 }
 
 TEST_CASE("resume: a script that is too large to keep asks to be opened again") {

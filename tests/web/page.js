@@ -868,9 +868,9 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForIdle();
   await reload();
   await waitForText('Type each log');
-  assert.ok(await run(() => document.querySelector('[data-key=menu]')?.offsetHeight > 0), 'Present mode hides the menu');
+  assert.ok(await run(() => hasLayout('presented')), 'the tool has left Present mode');
   await run(() => history.back());
-  await waitInPage('the slide', () => root.classList.contains('presented'));
+  await waitInPage('the slide', () => hasLayout('presented') && !document.body.innerText.includes('Type each log'));
   await waitForIdle();
   await reload();
   assert.deepEqual(await run(() => [hasLayout('presented'), location.hash]), [true, '#lecture-2&page=3']);
@@ -1077,8 +1077,8 @@ testAll('Back returns to the slide, and a changed rule and its run survive a rel
   await run(() => history.back());
   await waitForText('Play this run');
   await waitForAddress('^#open=rules&change=always-truncate$');
-  await operate('Back to the');
-  await waitForText('See how Raft works');
+  await operate('Back to the slide');
+  await waitForAddress('^#lecture-1&page=5$');
 });
 
 if (name === 'chromium') {

@@ -178,6 +178,9 @@ module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForAnn
     assert.deepEqual(await appearance(), ['zh', true]);
     await go(-1);
     assert.deepEqual(await appearance(), ['zh', true]);
+    await follow('#no-such-scenario');
+    await reload();
+    assert.deepEqual(await appearance(), ['zh', true]);
     await open(`${url}?plain`);
     assert.deepEqual(await appearance(), ['en', false]);
   });

@@ -185,6 +185,12 @@ std::unique_ptr<Run> Run::Copy() const {
     return copy;
 }
 
+views::WatchRun WatchRunOf(const LoadedScript& script, bool from_current_state) {
+    views::WatchRun watch{.from_current_state = from_current_state};
+    for (const auto& line : script.script.lines) watch.commands.push_back(line.command);
+    return watch;
+}
+
 // ---- Changes ----
 
 Revision Run::revision() const {

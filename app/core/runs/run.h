@@ -98,4 +98,7 @@ class Run {
     JobQueue jobs_{document_, lesson_};
 };
 
+// Returns the request to play the commands of `script` as a counterexample.
+[[nodiscard]] views::WatchRun WatchRunOf(const LoadedScript& script, bool from_current_state);
+
 }  // namespace app::core

@@ -23,7 +23,8 @@ void RepeatAnswer(Run& run, const std::vector<std::size_t>& choices) {
 }
 
 void RepeatCommands(Run& run, const std::vector<std::string>& commands) {
-    // The way to a task has already played the student's solution, if there is one.
+    // The way here has played the student's solutions, also that of this page if it is a task.
+    run.document().undo_stack().Clear();
     if (commands.empty() || commands == PositionOf(run).commands) return;
     run.lesson().TurnPage({views::PageRequest::Kind::kRetry});
     run.jobs().PrependCommands(commands);
@@ -91,7 +92,6 @@ void SeekPosition(Run& run, const RunPosition& position) {
     jobs.AppendAction([&run] {
         run.lesson().lesson_runner().SetRunning(false);
         run.document().Pause();
-        run.document().undo_stack().Clear();  // The way here has repeated the user's commands.
     });
 }
 

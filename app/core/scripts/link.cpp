@@ -88,8 +88,7 @@ constexpr std::array<std::pair<views::Screen, std::string_view>, 4> kLinkedScree
 constexpr std::array<LinkParameter, 15> kLinkParameters{
     {{"src", "https://example.org/demo.raft",
       "Download the script from this URL, at every visit. Web app only. A script on another site "
-      "needs "
-      "cross-origin access (CORS).",
+      "needs cross-origin access (CORS).",
       [](const std::string& value, Link& link) {
           link.script_url = value;
           return IsAddress(value);

@@ -50,9 +50,7 @@ Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const 
         workspace.Apply(views::Return{});
     ApplyLinkAppearance(link, workspace, ui);
     if (link.embedded_script.empty()) return Done{};
-    views::WatchRun watch{.from_current_state = false};
-    for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
-    workspace.Apply(watch);
+    workspace.Apply(WatchRunOf(script.value(), /*from_current_state=*/false));
     workspace.run().jobs().SeekPage(link.page);
     return Done{};
 }

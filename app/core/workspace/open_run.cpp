@@ -19,6 +19,7 @@ static void FollowCluster(OpenRun& open) {
     open.start = open.run->document().start();
     open.file = {};
     open.autosave = {};
+    open.first_autosave_id = 0;
 }
 
 static bool IsAutosaved(const Run& run) {
@@ -39,7 +40,7 @@ static void QueueAutosave(OpenRun& open, bool is_in_file, Autosaves& autosaves) 
     AutosaveRecord& record = open.autosave;
     // A resumed run has lost its script, but its record still tells where it began.
     if (const RunKind kind = run.script().kind;
-        kind != RunKind::kSandbox && !run.script().is_resumed) {
+        kind != RunKind::kSandbox && (!run.script().is_resumed || record.origin_title.empty())) {
         record.is_from_course = RecordsAnswers(kind) || kind == RunKind::kLecture;
         record.origin_title = run.script().title;
     }
@@ -47,6 +48,7 @@ static void QueueAutosave(OpenRun& open, bool is_in_file, Autosaves& autosaves) 
     record.duration = EndOfRun(run.history()).position.at;
     record.file = open.file;
     record = autosaves.Keep(record, SavedRunText(run, SavedPosition::kCursor), is_in_file);
+    if (open.first_autosave_id == 0) open.first_autosave_id = record.id;
     open.autosaved_revision = run.revision();
 }
 
@@ -66,6 +68,7 @@ void AttachAutosave(OpenRun& open, const AutosaveRecord& record) {
     }
     open.run->jobs().AppendAction([&document] { document.MarkAsOwn(); });
     open.autosave = record;
+    open.first_autosave_id = record.id;
     open.file = record.file;
     ForgetEditedFile(open);
 }

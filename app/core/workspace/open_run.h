@@ -27,6 +27,8 @@ struct OpenRun {
     // The latest autosave, whose id is 0 if there is none, and the state of the run that it has.
     AutosaveRecord autosave{};
     Revision autosaved_revision{};
+    // Identifies the run through reloads, after each of which its autosave gets a new id.
+    AutosaveId first_autosave_id = 0;
     std::vector<views::EditedPanel> panels{};  // Of the export dialog. They are not autosaved.
     // The window has shown it as its script asks, or has shown an earlier version of that.
     bool is_introduced = false;

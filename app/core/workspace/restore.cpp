@@ -30,8 +30,7 @@ ResumePoint ResumePointOf(const Workspace& workspace, const views::UiState& ui) 
     ResumePoint point{.scenario_query = ui.scenario_query,
                       .experiment_arguments = ui.experiment_arguments,
                       .changed_rules = ui.changed_rules,
-                      .model_checker = ui.model_checker,
-                      .link_look = LinkLookOf(ui)};
+                      .model_checker = ui.model_checker};
     for (const OpenRun& open : workspace.open_runs()) {
         // See `Workspace::SandboxPoint` for what it holds.
         point.runs.push_back(open.run->script().kind == RunKind::kSandbox
@@ -49,7 +48,8 @@ namespace {
 bool IsSameRun(const RunPoint& one, const RunPoint& other) {
     if (one.kind != other.kind) return false;
     if (one.kind == RunPoint::Kind::kSandbox) return true;
-    if (one.autosave_id != 0 || other.autosave_id != 0) return one.autosave_id == other.autosave_id;
+    if (one.autosave_id != 0 || other.autosave_id != 0)
+        return one.first_autosave_id == other.first_autosave_id;
     return one.source == other.source && one.script_text == other.script_text &&
            one.link == other.link && one.saved_run == other.saved_run;
 }
@@ -134,9 +134,7 @@ Result<Opening> OpeningOfScript(const RunPoint& point, const Restoration& restor
 Result<Opening> OpeningOfCounterexample(const RunPoint& point, const Workspace& workspace) {
     const auto script = LoadScriptText("link", point.script_text);
     if (!script.ok()) return Error{script.error()};
-    views::WatchRun watch{.from_current_state = point.source.empty()};
-    for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
-    return Opening{{workspace.run().MakeScene(watch)}};
+    return Opening{{workspace.run().MakeScene(WatchRunOf(script.value(), point.source.empty()))}};
 }
 
 // Begins the run of `point` as it was before the user did anything in it.
@@ -194,18 +192,30 @@ void FinishRestoring(Run& run) {
     document.SetResumed(!IsFirstRun(run));
 }
 
-void ReportFailure(const Restoration& restoration, Workspace& workspace,
-                   const raft::LocalizedText& error, bool asks_for_file) {
+void RestoreFrom(const std::shared_ptr<const Restoration>& restoration, std::size_t index,
+                 Placement placement, Workspace& workspace);
+
+// Call when the run at `index` cannot be loaded.
+void PassOver(const std::shared_ptr<const Restoration>& restoration, std::size_t index,
+              Placement placement, Workspace& workspace, const raft::LocalizedText& error) {
+    const std::vector<RunPoint>& runs = restoration->runs;
     if (workspace.load_failure()) return;  // Its dialog has the error.
+    // Without its scene, the question is the nearest place.
+    if (runs[index].kind == RunPoint::Kind::kScene)
+        return RestoreFrom(restoration, index + 1, placement, workspace);
+    for (std::size_t next = index + 1; next < runs.size(); ++next) {
+        if (!runs[next].needs_run_below())
+            return RestoreFrom(restoration, next, placement, workspace);
+    }
     // The start page does not need the run behind it.
-    if (restoration.runs.back().places.back().screen == views::Screen::kStart)
+    if (runs.back().places.back().screen == views::Screen::kStart)
         return workspace.OpenScreen(views::Screen::kStart);
-    workspace.ShowFailure({error, asks_for_file});
+    workspace.ShowFailure({error, runs[index].is_too_large});
 }
 
-// Loads the runs from `index` on. REQUIRES: those below it are open.
+// Loads the runs from `index` on, the first of them with `placement`.
 void RestoreFrom(const std::shared_ptr<const Restoration>& restoration, std::size_t index,
-                 Workspace& workspace) {
+                 Placement placement, Workspace& workspace) {
     const std::vector<RunPoint>& runs = restoration->runs;
     // The user has already watched the scene that a repeated answer offers.
     if (index == runs.size() || runs[index].kind != RunPoint::Kind::kScene)
@@ -213,23 +223,21 @@ void RestoreFrom(const std::shared_ptr<const Restoration>& restoration, std::siz
     if (index == runs.size()) return;
     const RunPoint& point = runs[index];
     auto made = OpeningAt(point, *restoration, workspace);
-    // Without its scene, the question is the nearest place.
-    if (!made.ok() && point.kind == RunPoint::Kind::kScene)
-        return RestoreFrom(restoration, index + 1, workspace);
-    if (!made.ok()) return ReportFailure(*restoration, workspace, made.error(), point.is_too_large);
+    if (!made.ok()) return PassOver(restoration, index, placement, workspace, made.error());
     Opening& opening = made.value();
-    opening.placement = index == 0 ? Placement::kAlone : Placement::kOnTop;
+    opening.placement = placement;
     opening.next.link = point.link;
     opening.next.is_lookup = point.is_lookup;
+    if (point.first_autosave_id != 0) opening.next.first_autosave_id = point.first_autosave_id;
     opening.next.is_introduced = true;  // Its places have the mode in which it was left.
     Run& run = *opening.next.run;
     run.jobs().AppendAction([&run] { FinishRestoring(run); });
-    opening.on_shown = [restoration, index](Workspace& shown_in) {
+    opening.on_shown = [=](Workspace& shown_in) {
         shown_in.run_places() = restoration->runs[index].places;
-        RestoreFrom(restoration, index + 1, shown_in);
+        RestoreFrom(restoration, index + 1, Placement::kOnTop, shown_in);
     };
-    opening.on_failure = [restoration](Workspace& failed_in, const raft::LocalizedText& error) {
-        ReportFailure(*restoration, failed_in, error, /*asks_for_file=*/false);
+    opening.on_failure = [=](Workspace& failed_in, const raft::LocalizedText& error) {
+        PassOver(restoration, index, placement, failed_in, error);
     };
     (void)workspace.Open(std::move(opening));
 }
@@ -257,7 +265,7 @@ void Restore(const ResumePoint& point, Workspace& workspace, views::UiState& ui,
     const std::size_t kept_count = KeepOpenRuns(point.runs, workspace);
     for (std::size_t i = 0; i < kept_count; ++i) RestorePlaces(point.runs[i], workspace.places(i));
     RestoreFrom(std::make_shared<Restoration>(Restoration{point.runs, downloads, ui.progress}),
-                kept_count, workspace);
+                kept_count, kept_count == 0 ? Placement::kAlone : Placement::kOnTop, workspace);
 }
 
 std::vector<std::string> UrlsToRestore(const ResumePoint& point, const Workspace& workspace) {

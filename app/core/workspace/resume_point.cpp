@@ -66,6 +66,7 @@ RunPoint PointOf(const OpenRun& open) {
     if (HasAutosave(open)) {
         point.autosave_id = open.autosave.id;
         point.saved_at_ms = open.autosave.saved_at_ms;
+        point.first_autosave_id = open.first_autosave_id;
     }
     if (is_copy || !has_script || HasAutosave(open))
         point.saved_run = SavedRunText(run, SavedPosition::kCursor);
@@ -178,6 +179,7 @@ Json JsonOfRunPoint(const RunPoint& point) {
             {"saved-run", point.saved_run},
             {"autosave", point.autosave_id},
             {"saved-at-ms", point.saved_at_ms},
+            {"first-autosave", point.first_autosave_id},
             {"places", JsonOfPlaces(point.places)}};
 }
 
@@ -201,6 +203,7 @@ RunPoint RunPointFrom(const StoredValue& stored) {
             .saved_run = stored.Member("saved-run").Text(),
             .autosave_id = stored.Member("autosave").Number(),
             .saved_at_ms = stored.Member("saved-at-ms").Number(),
+            .first_autosave_id = stored.Member("first-autosave").Number(),
             .places = PlacesFrom(stored.Member("places"))};
 }
 
@@ -255,8 +258,7 @@ ResumePoint ParseResumePoint(std::string_view text) {
         .link_look = stored.Member("link-look").Text()};
     for (const StoredValue& run : stored.Member("runs").Elements())
         point.runs.push_back(RunPointFrom(run));
-    // The other kinds need a run below them.
-    if (!point.runs.empty() && point.runs.front().kind > RunPoint::Kind::kSandbox) return {};
+    if (!point.runs.empty() && point.runs.front().needs_run_below()) return {};
     const std::string rules = stored.Member("changed-rules").Text();
     for (const std::string_view name : raft::SplitAt(rules, ',')) {
         if (const auto bug = raft::sim::BugNamed(name))

@@ -37,7 +37,7 @@ struct RunPoint {
     std::string source{};  // An id, a URL, a file's path, `kStoryPrefix`, or a name for its text.
     bool is_file = false;
     std::string script_text{};            // Empty if `source` can give it again.
-    bool is_too_large = false;            // For `script_text`.
+    bool is_too_large = false;            // The text was left out because of `kKeptTextMax`.
     std::optional<std::uint64_t> seed{};  // As in `LoadedScript`.
     std::string link{};                   // This and the next are as in `OpenRun`.
     bool is_lookup = false;
@@ -48,10 +48,15 @@ struct RunPoint {
     // The whole history, as Save writes it, if the user has acted or there is no script to replay.
     // It is a copy, because another window may replace the autosave. Empty if it is too large.
     std::string saved_run{};
-    AutosaveId autosave_id = 0;     // 0 if the user has not acted.
-    std::uint64_t saved_at_ms = 0;  // Of that autosave.
+    AutosaveId autosave_id = 0;        // 0 if the user has not acted.
+    std::uint64_t saved_at_ms = 0;     // Of that autosave.
+    AutosaveId first_autosave_id = 0;  // As in `OpenRun`.
 
     views::PlaceStack places{views::Place{}};
+
+    [[nodiscard]] bool needs_run_below() const {
+        return kind != Kind::kScript && kind != Kind::kSandbox;
+    }
 };
 
 struct ResumePoint {
@@ -61,7 +66,7 @@ struct ResumePoint {
     std::string experiment_arguments{};
     raft::BugSet changed_rules{};
     views::ModelCheckerInput model_checker{};
-    std::string link_look{};  // The result of `LinkLookOf`.
+    std::string link_look{};  // In a browser's tab, the result of `LinkLookOf`.
 };
 
 [[nodiscard]] RunPoint PointOf(const OpenRun& open);

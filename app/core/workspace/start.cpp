@@ -81,9 +81,7 @@ ResumePoint LaunchPoint(const views::Settings& settings) {
 void NoteResumePoint(const Workspace& workspace, views::UiState& ui) {
     if (const auto sandbox = workspace.SandboxPoint()) ui.settings.sandbox_point = TextOf(*sandbox);
     if (!HasResumePoint(workspace) || HasOpenedNothing(workspace)) return;
-    ResumePoint point = ResumePointOf(workspace, ui);
-    point.link_look.clear();
-    ui.settings.resume_point = TextOf(point);
+    ui.settings.resume_point = TextOf(ResumePointOf(workspace, ui));
 }
 
 }  // namespace app::core

@@ -14,8 +14,8 @@ namespace app::core {
 // What the window starts with, and how it starts.
 struct StartOptions {
     std::string file{};  // Or a link. Empty: the `LaunchPoint`, or else the default scenario.
-    bool resumes_place = true;         // If not, the `LaunchPoint` is passed over.
-    bool starts_afresh = false;        // So are the stored sandbox and the places in lessons.
+    bool resumes_place = true;         // Restore the `LaunchPoint`, unless a file is given.
+    bool starts_afresh = false;        // Resume neither that, nor the sandbox, nor a lesson.
     raft::sim::Micros start_time = 0;  // Simulated time to skip to.
     raft::explain::Speed speed{};
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.

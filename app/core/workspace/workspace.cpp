@@ -108,6 +108,7 @@ void Workspace::CloseFrom(std::size_t index) {
     for (; stack_.size() > index; stack_.pop_back()) {
         OpenRun& closed = stack_.back();
         if (!IsSandbox(closed)) continue;
+        if (!closed.run->jobs().done()) closed.run->jobs().Cancel();
         closed.run->document().Pause();
         closed.run->document().MarkNoticeOutdated();
         closed.is_introduced = false;

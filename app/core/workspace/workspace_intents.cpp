@@ -95,7 +95,7 @@ struct Workspace::IntentHandler {
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
         const raft::sim::BranchId branch = run.history().branch();
         run.jobs().Do(command, on_error);
-        // Nor does it show why the branch has changed, unless the step has made or removed that.
+        // A jump to another branch needs a reason, unless the step had made the one that is left.
         const auto& branches = run.history().branches();
         if (!step.empty() && !is_redo && run.history().branch() != branch &&
             !branches[branch].is_pruned) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/core/workspace/workspace.h"
+#include "raft/base/text.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 
@@ -41,8 +42,10 @@ void Workspace::OpenSandbox() {
 
 void Workspace::SetSandboxRules(const raft::BugSet& rules) {
     FinishWork();  // The sandbox may be on its way to the screen.
-    if (const auto size = rules.FixedServerCount();
-        size && SandboxIndex() + 1 == stack_.size() && *size != run().cluster().servers().size()) {
+    const auto size = rules.FixedServerCount();
+    const bool needs_resize =
+        size && SandboxIndex() + 1 == stack_.size() && *size != run().cluster().servers().size();
+    if (needs_resize) {
         Resize(*size);
         FinishWork();
     }
@@ -58,8 +61,7 @@ void Workspace::SetSandboxRules(const raft::BugSet& rules) {
     OpenRun& sandbox = is_open ? stack_[SandboxIndex()] : *closed_sandbox_;
     LessonPlayer& player = sandbox.run->lesson();
     const raft::BugSet old_rules = sandbox.run->cluster().options().node.bugs;
-    if (old_rules == rules) return;
-    player.DiscardUndoneFuture();
+    if (old_rules != rules) player.DiscardUndoneFuture();
     sandbox.run->document().undo_stack().BeginGesture();
     // The old ones go first, since a new one may be an alternative to them.
     for (const raft::Bug bug : old_rules.List()) {
@@ -70,6 +72,10 @@ void Workspace::SetSandboxRules(const raft::BugSet& rules) {
     }
     sandbox.run->document().undo_stack().EndGesture();
     KeepChanges(sandbox, autosaves_);
+    if (!needs_resize) return;
+    run().document().SetNotice(
+        {raft::FormatText(_("These rules need {n} servers, so the sandbox has started over."),
+                          {{"n", std::size_t{*size}}})});
 }
 
 }  // namespace app::core
