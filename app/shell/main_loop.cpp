@@ -203,7 +203,8 @@ void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
     workspace_.AutosaveIfDue(elapsed);
     // The point has the text of each open run, so it is too large to take in every frame.
-    if (may_have_moved_ && (!is_animating() || resume_stopwatch_.SinceLap() > raft::sim::kSecond)) {
+    if (may_have_moved_ &&
+        (!is_animating() || resume_stopwatch_.SinceLap() > core::BackgroundSave::kSaveInterval)) {
         core::NoteResumePoint(workspace_, ui_);
         resume_stopwatch_.Lap();
         may_have_moved_ = false;

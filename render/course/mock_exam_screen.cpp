@@ -72,7 +72,8 @@ void FollowSavedExam(const View& view) {
     MockExam& exam = ui.view_state.Of<MockExam>();
     const auto& saved = ui.progress.exam;
     if (saved.time == 0) return exam.questions.empty() ? StartNewExam(view) : void();
-    const bool is_new = exam.questions.empty() || exam.seed != saved.seed;
+    const bool is_first = exam.questions.empty();
+    const bool is_new = is_first || exam.seed != saved.seed;
     if (is_new) exam = raft::course::MakeMockExam(saved.seed, MockExamLessons(view));
     for (std::size_t i = 0; i < exam.questions.size(); ++i) {
         const auto found = saved.selections.find(HashOfQuestion(exam.questions[i]));
@@ -86,6 +87,9 @@ void FollowSavedExam(const View& view) {
         exam.page_index += 1;
     if (saved.score && !std::exchange(exam.is_submitted, true))
         exam.page_index = exam.questions.size();
+    // A reload returns to the very question.
+    if (is_first && ui.exam_page && *ui.exam_page < exam.questions.size())
+        exam.page_index = *ui.exam_page;
 }
 
 void ToggleChoice(UiState& ui, std::size_t choice) {
@@ -375,6 +379,7 @@ void DrawMockExamScreen(const View& view, const Rect& area) {
         MakeTheme(view.ui.settings.theme, (has_room ? 1.25F : 1) * view.theme.scale /
                                               MakeTheme(view.ui.settings.theme).scale);
     ShowForm(WithTheme(view, theme), {"exam", area, 800}, DescribeExam);
+    view.ui.exam_page = view.ViewState<MockExam>().page_index;
 }
 
 }  // namespace render::views

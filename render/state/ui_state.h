@@ -188,7 +188,8 @@ struct UiState {
     std::string experiment_arguments = "failover";  // As for the `experiment` command.
     raft::BugSet changed_rules{};                   // On the screen of rules.
     ModelCheckerInput model_checker{};
-    std::string scenario_query{};  // The search in the list of scenarios.
+    std::optional<std::size_t> exam_page{};  // The index of the mock exam's page, once it is shown.
+    std::string scenario_query{};            // The search in the list of scenarios.
 
     // ---- The window, which the app keeps in step with these ----
 

@@ -213,6 +213,7 @@ class Walk {
 
     void Restart() {
         log += "restart; ";
+        INFO(entries_[index_].point);
         window_.Restart();
         REQUIRE(PlaceOf(window_) == entries_[index_].place);
         REQUIRE(MomentOf(window_) == entries_[index_].moment);
@@ -466,6 +467,32 @@ TEST_CASE("resume: a scenario still says that the user has changed it") {
     window.Type("set prevote on");
     window.Restart();
     CHECK(window.Shows("You have changed this run"));
+}
+
+TEST_CASE("resume: an answer returns, unless the lesson has been edited") {
+    const TempDir folder;
+    const std::string question = "# lesson: X\ncluster 3\nask \"Who?\"\n";
+    const std::string right = "choice \"A\" right\n";
+    const std::string wrong = "choice \"B\" wrong\n";
+    folder.Write("own.raft", question + right + wrong);
+    Window window(folder, {.file = folder.At("own.raft")});
+    window.Do(views::GiveAnswer{0});
+    window.Restart();
+    CHECK(window.run().narration().judged_answer.verdict ==
+          raft::course::Narration::Verdict::kRight);
+    folder.Write("own.raft", question + wrong + right);
+    window.Restart();
+    CHECK(window.run().narration().is_open_question);
+}
+
+TEST_CASE("resume: a run from a scene of a scene is saved with its own time") {
+    const TempDir folder;
+    Window window(folder, {.file = "#do=300ms"});
+    for (int depth = 0; depth < 2; ++depth)
+        window.Do(core::WatchRunOf(ScriptOf("say \"Look.\"\n"), /*from_current_state=*/true));
+    window.Type("crash S1");
+    window.Restart();
+    CHECK(window.run().cluster().now() == 300 * raft::sim::kMillisecond);
 }
 
 TEST_CASE("resume: a lecture that is gone does not hide the sandbox on top of it") {

@@ -1227,8 +1227,7 @@ if (name === 'chromium') {
     const before = await sheet();
     assert.equal(before.length, 2);
     await reload();
-    await waitForText('Question 3 of');
-    await operate('###back');
+    await waitForText('Question 2 of');
     assert.deepEqual(await sheet(), before);
     const count = Number((await pageText()).match(/Question 2 of (\d+)/)[1]);
     for (let i = 1; i < count; ++i) await operate('###next');

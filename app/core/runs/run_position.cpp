@@ -3,6 +3,7 @@
 #include "app/core/runs/run_position.h"
 
 #include "app/core/scripts/link.h"
+#include "raft/base/text.h"
 #include "raft/sim/commands/history_commands.h"
 
 namespace app::core {
@@ -13,11 +14,13 @@ Moment MomentAt(const raft::sim::Position& position) {
     return {position.at, position.move_count()};
 }
 
-// Gives the answer `choices` again, and stays on the page.
-void RepeatAnswer(Run& run, const std::vector<std::size_t>& choices) {
+// Gives the answer of `position` again, and stays on the page.
+void RepeatAnswer(Run& run, const RunPosition& position) {
     const raft::course::Narration question = run.narration();
-    if (choices.empty() || !question.is_open_question) return;
-    for (const std::size_t choice : choices) run.lesson().Answer(choice);
+    if (position.choices.empty() || !question.is_open_question ||
+        position.script_hash != raft::Fnv1a(run.script().source_text))
+        return;
+    for (const std::size_t choice : position.choices) run.lesson().Answer(choice);
     if (question.is_multi_select) run.lesson().NextPage();
     run.jobs().PrependAction([&run, page = question.page] { run.lesson().ReturnToPage(page); });
 }
@@ -69,6 +72,7 @@ RunPosition PositionOf(const Run& run) {
     RunPosition position{.page = lesson_runner.ended() ? kLinkLastPage : run.narration().page,
                          .choices = lesson_runner.ChosenIndexes(),
                          .commands = lesson_runner.CommandsSincePage(history)};
+    if (!position.choices.empty()) position.script_hash = raft::Fnv1a(run.script().source_text);
     // Below a scenario's text, the timeline leads back into the past.
     if (run.lesson().activity() == Activity::kOnCaption && lesson_runner.IsBeforePage(history))
         position.cursor = MomentAt(history.position());
@@ -81,7 +85,7 @@ void SeekPosition(Run& run, const RunPosition& position) {
     jobs.Append([&run, &jobs, page = position.page] {
         return jobs.SeekPageSlice(page == kLinkLastPage ? page : run.ExistingPage(page));
     });
-    jobs.AppendAction([&run, choices = position.choices] { RepeatAnswer(run, choices); });
+    jobs.AppendAction([&run, position] { RepeatAnswer(run, position); });
     jobs.AppendAction([&run, commands = position.commands] { RepeatCommands(run, commands); });
     jobs.AppendAction([&run, branch = position.branch] {
         if (run.history().Find(branch).value_or(run.history().branch()) != run.history().branch())

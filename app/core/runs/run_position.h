@@ -22,7 +22,8 @@ struct Moment {
 
 struct RunPosition {
     std::size_t page = 0;  // From 1. `kLinkLastPage`: it has none, or is past its last one.
-    std::vector<std::size_t> choices{};   // The answer to the question of that page, by index.
+    std::vector<std::size_t> choices{};  // The answer to the question of that page, by index.
+    std::uint64_t script_hash = 0;  // With an answer. In another text, it would be another choice.
     std::vector<std::string> commands{};  // What the user has done on that page, as script lines.
     // Where the user moves freely in time: the branch, how far it goes, and the cursor.
     std::string branch{};

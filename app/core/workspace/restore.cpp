@@ -30,7 +30,8 @@ ResumePoint ResumePointOf(const Workspace& workspace, const views::UiState& ui) 
     ResumePoint point{.scenario_query = ui.scenario_query,
                       .experiment_arguments = ui.experiment_arguments,
                       .changed_rules = ui.changed_rules,
-                      .model_checker = ui.model_checker};
+                      .model_checker = ui.model_checker,
+                      .exam_page = ui.exam_page};
     for (const OpenRun& open : workspace.open_runs()) {
         // See `Workspace::SandboxPoint` for what it holds.
         point.runs.push_back(open.run->script().kind == RunKind::kSandbox
@@ -250,6 +251,7 @@ void RestoreToolInputs(const ResumePoint& point, views::UiState& ui) {
     if (has(views::Screen::kScenarios)) ui.scenario_query = point.scenario_query;
     if (has(views::Screen::kExperiments)) ui.experiment_arguments = point.experiment_arguments;
     if (has(views::Screen::kRules)) ui.changed_rules = point.changed_rules;
+    if (has(views::Screen::kMockExam)) ui.exam_page = point.exam_page;
     if (has(views::Screen::kModelChecker)) ui.model_checker = point.model_checker;
 }
 

@@ -172,6 +172,7 @@ Json JsonOfRunPoint(const RunPoint& point) {
             {"link", point.link},
             {"lookup", point.is_lookup},
             {"choices", point.position.choices},
+            {"script-hash", point.position.script_hash},
             {"commands", point.position.commands},
             {"branch", point.position.branch},
             {"end", JsonOfMoment(point.position.end)},
@@ -185,6 +186,7 @@ Json JsonOfRunPoint(const RunPoint& point) {
 
 RunPoint RunPointFrom(const StoredValue& stored) {
     RunPosition position{.page = stored.Member("page").Count(),
+                         .script_hash = stored.Member("script-hash").Number(),
                          .commands = stored.Member("commands").Texts(),
                          .branch = stored.Member("branch").Text(),
                          .end = MomentFrom(stored.Member("end")),
@@ -240,6 +242,7 @@ std::string TextOf(const ResumePoint& point) {
                        {"changed-rules", raft::sim::BugNames(point.changed_rules.List(), ",")},
                        {"question", point.model_checker.question},
                        {"bounds", JsonOfBounds(point.model_checker.bounds)},
+                       {"exam-page", point.exam_page ? Json(*point.exam_page) : Json()},
                        {"link-look", point.link_look}});
 }
 
@@ -255,6 +258,7 @@ ResumePoint ParseResumePoint(std::string_view text) {
         .scenario_query = stored.Member("scenario-query").Text(),
         .experiment_arguments = stored.Member("experiment").Text(),
         .model_checker = {stored.Member("question").Text(), BoundsFrom(stored.Member("bounds"))},
+        .exam_page = stored.Member("exam-page").IfNumber<std::size_t>(),
         .link_look = stored.Member("link-look").Text()};
     for (const StoredValue& run : stored.Member("runs").Elements())
         point.runs.push_back(RunPointFrom(run));

@@ -66,6 +66,7 @@ struct ResumePoint {
     std::string experiment_arguments{};
     raft::BugSet changed_rules{};
     views::ModelCheckerInput model_checker{};
+    std::optional<std::size_t> exam_page{};
     std::string link_look{};  // In a browser's tab, the result of `LinkLookOf`.
 };
 

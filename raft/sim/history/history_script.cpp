@@ -321,7 +321,8 @@ std::vector<const HistoryAction*> ActionsTo(const History& history, const Histor
 std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& cursor,
                                   const std::vector<Position>& pauses,
                                   const std::optional<Position>& from) {
-    const Position start_position = from.value_or(Position{});
+    // A history that begins with a copy of a cluster begins at the time of that.
+    const Position start_position = from.value_or(history.branches().front().fork_position);
     std::vector<Point> points;
     std::set<std::string> bookmark_names;
     for (const struct HistoryAction* action : ActionsTo(history, cursor)) {
