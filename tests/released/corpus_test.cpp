@@ -19,6 +19,7 @@
 #include "app/core/storage/stored_progress.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/open_script.h"
+#include "app/core/workspace/restore.h"
 #include "app/core/workspace/start.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
@@ -262,6 +263,25 @@ Json OutcomeOfProgressFile(const fs::path& file) {
     return OutcomeOfProgress(core::ProgressIn(stored));
 }
 
+// `file` is a resume point, as a tab or the settings have it.
+Json OutcomeOfPoint(const fs::path& file) {
+    core::Workspace workspace(core::SandboxScript());
+    workspace.NarrateLaterScripts();
+    views::UiState ui;
+    core::Restore(core::ParseResumePoint(ReadWholeFile(file.string()).value()), workspace, ui);
+    workspace.FinishWork();
+    Json places = Json::array();
+    for (const views::Place& place : workspace.AllPlaces())
+        places.push_back({{"screen", NameOf(place.screen)}, {"present", place.in_present_mode}});
+    const core::Run& script = *workspace.open_script().run;
+    return {{"places", places},
+            {"source", script.script().path_or_id},
+            {"page", script.narration().page},
+            {"state", StateWithoutTexts(workspace.run().cluster())},
+            {"experiment", ui.experiment_arguments},
+            {"question", ui.model_checker.question}};
+}
+
 // ---- The comparison ----
 
 // Returns where `actual` first differs from `recorded`, or "". An object may have gained members.
@@ -298,6 +318,8 @@ Json OutcomesOf(const fs::path& release) {
     }
     for (const fs::path& file : EntriesOf(release / "progress"))
         outcomes[name_of(file)] = OutcomeOfProgressFile(file);
+    for (const fs::path& file : EntriesOf(release / "points"))
+        outcomes[name_of(file)] = OutcomeOfPoint(file);
     return outcomes;
 }
 

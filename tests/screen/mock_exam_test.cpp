@@ -41,8 +41,9 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
             if (question.choices[i].is_correct != (page == kMistaken))
                 press(static_cast<ImGuiKey>(ImGuiKey_0 + digits[i]));
         }
-        // As after a reload, which keeps only the progress.
+        // As in a new visit, which has only the progress.
         if (page == 5) {
+            ui.exam_page.reset();
             ui.progress.completed_ids.insert("lesson-17-read-index");  // Too late for this exam.
             const auto selected =
                 std::exchange(ui.view_state.Of<raft::course::MockExam>(), {}).selected_choices;
