@@ -41,6 +41,9 @@ function addControls() {
   // Returns which screen is shown, and where its run is. A saved run has other event numbers.
   window.look = () => {
     window.settle();
+    // A student's own run begins to play by itself.
+    [...content.querySelectorAll('button')].find(one => one.textContent === 'Pause')?.click();
+    window.settle();
     const {now_us: time, servers, messages} = answer('state');
     const cluster = servers.map(({up, role, term, last_index: last, commit}) => [up, role, term, last, commit]);
     // Nor has it the texts of pages, so that its latest step may reach further back.
@@ -110,8 +113,8 @@ module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForAnn
       await expectCaption('There is no leader.');
       // Up to the second election; the later rows need menus on the canvas.
       for (const [, inputs, expected] of rows.slice(0, 11)) {
-        const command = {'**Write to S3**': 'put x 1', '**Crash S3**': 'crash S3'}[inputs];
-        await (command ? choose(command) : type(...Array(Number(/×(\d)/.exec(inputs)?.[1] ?? 1)).fill('ArrowRight')));
+        const label = /^\*\*(.*)\*\*$/.exec(inputs)?.[1];
+        await (label ? pressButton(label) : type(...Array(Number(/×(\d)/.exec(inputs)?.[1] ?? 1)).fill('ArrowRight')));
         await expectCaption(expected);
       }
       if (again) await open(url + again);
