@@ -107,7 +107,7 @@ module.exports = ({browser, deckOf, name, reload, run, site, testAll, waitForAnn
     const rows = [...readFileSync('docs/ten-minutes.md', 'utf8').matchAll(/^\| (`→.*?|\*\*(?:Write|Crash).*?) \| (.*?) \|/gm)];
     for (const again of ['?second', '?third', null]) {
       await pressButton('Open the sandbox');
-      if (again !== '?second') await run(() => window.type('r', true));
+      if (again !== '?second') await pressButton('Start over');
       await expectCaption('There is no leader.');
       await expectSameAfterReload();
       await expectCaption('There is no leader.');
