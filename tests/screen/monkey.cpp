@@ -393,9 +393,10 @@ void Trial::GoOnAfterClosing() {
     while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
     if (workspace_.load_failure()) Fail("damaged: " + workspace_.load_failure()->error.english());
     if (!reads_ || page < 2) return;
-    if (const std::size_t again = workspace_.run().narration().page; again != page)
+    const core::Run& reopened = *workspace_.open_script().run;  // A scene may be on top of it.
+    if (const std::size_t again = reopened.narration().page; again != page)
         Fail("page " + std::to_string(page) + " became " + std::to_string(again));
-    const auto& resumed = workspace_.run().lesson().lesson_runner().answers();
+    const auto& resumed = reopened.lesson().lesson_runner().answers();
     if (is_lesson && !std::ranges::is_permutation(answers, resumed))
         Fail("a solution or a chosen rule is lost");
 }

@@ -516,6 +516,17 @@ TEST_CASE("resume: a script that is too large to keep asks to be opened again") 
     CHECK(window.Shows("Open file"));
 }
 
+TEST_CASE("resume: format 1's last run opens, although it began in a scenario") {
+    const TempDir folder;
+    std::filesystem::create_directory(folder.autosave_folder());
+    folder.Write("runs/7.raft", "# autosave: {\"origin-en\":\"Figure 8\"}\n" +
+                                    core::MarkAsSavedRun("cluster 3\ncrash S2\n"));
+    folder.Write("settings.json", R"({"last-shown": "7 3 figure-8"})");
+    Window window(folder);
+    CHECK(PlaceOf(window) == "Figure 8, screen 0");
+    CHECK_FALSE(window.run().cluster().servers()[1].up());
+}
+
 TEST_CASE("resume: a damaged point opens something, and never aborts") {
     const TempDir folder;
     for (const char* const point :

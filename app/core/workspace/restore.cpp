@@ -49,8 +49,8 @@ namespace {
 bool IsSameRun(const RunPoint& one, const RunPoint& other) {
     if (one.kind != other.kind) return false;
     if (one.kind == RunPoint::Kind::kSandbox) return true;
-    if (one.autosave_id != 0 || other.autosave_id != 0)
-        return one.first_autosave_id == other.first_autosave_id;
+    if ((one.autosave_id != 0) != (other.autosave_id != 0)) return false;
+    if (one.autosave_id != 0) return one.first_autosave_id == other.first_autosave_id;
     return one.source == other.source && one.script_text == other.script_text &&
            one.link == other.link && one.saved_run == other.saved_run;
 }
