@@ -124,7 +124,8 @@ kept() { grep -qE "$1" "$(saved)"; }
 shows_page() {
     local page=$1
     [ "$page" != 0 ] || page=1000000
-    grep -s '"resume-point"' "$settings" | tr -d "\\\\" | grep -qE "\"page\":$page,\"source\":\"([^\"]*/)?$2\""
+    grep -s '"resume-point"' "$settings" | tr -d "\\\\" |
+        grep -E "\"page\":$page,\"source\":\"([^\"]*/)?$2\"" >/dev/null
 }
 # Prints the script on standard input after its checksum (FNV-1a), as Save does.
 mark_as_saved() {
