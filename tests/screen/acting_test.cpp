@@ -283,11 +283,11 @@ TEST_CASE("acting: another action replaces the page's text, and a button or Esc 
     }
 }
 
-TEST_CASE("acting: on a phone too, a side run can be opened in the sandbox") {
+TEST_CASE("acting: on a phone too, a side run can be shown among the panels") {
     Window window(LessonWith("ring", "crash S2"), {390, 664});
     window.Click(window.ServerCenter(1));
     window.Click("Isolate");
-    window.Click("Sandbox");
+    window.Click("Panels");
     CHECK(window.workspace.place().shows_all_panels);
     window.Click("Backtothelesson");
     CHECK(Window::Sees("Quiet."));
