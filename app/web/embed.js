@@ -254,9 +254,10 @@ if (!customElements.get('raftarium-view')) {
       if (!source) return {...request, link};
       const {href} = Object.assign(document.createElement('a'), {href: source});
       // As `fetchScript` in entries.js does.
-      const script = await fetch(href, {cache: 'no-store', signal: AbortSignal.timeout(10000)})
+      const signal = AbortSignal.timeout(10000);
+      const script = await fetch(href, {cache: 'no-store', signal})
           .then(async answer => ({url: href, status: answer.status, text: await answer.text()}))
-          .catch(({name}) => ({url: href, status: name === 'TimeoutError' ? -1 : 0}));
+          .catch(() => ({url: href, status: signal.aborted ? -1 : 0}));
       const absolute = link.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
       return {...request, link: absolute, script};
     }

@@ -5,7 +5,7 @@
 // (app/core/workspace/resume_point.h). The state cannot hold that itself, because it can no longer
 // be written once the user has pressed Back or Reload. An entry without a point opens its address.
 /* global embedded, isRunning, pass, program, progressBar, read, running, tryStorage, wake */
-/* exported addDownload, beforeInput, keepPoint, openFirstEntry, storedSandbox, updateEntry */
+/* exported addDownload, beforeInput, keepPoint, offsetToRestore, openFirstEntry, storedSandbox, updateEntry */
 'use strict';
 
 const keepsHistory = !embedded;
@@ -14,6 +14,8 @@ let entry = null;  // The state of the current entry.
 let shown = null;
 let isOpening = true;  // The program still shows the previous entry.
 const scrollOffsets = new Map();  // By key.
+// Where the page is to be scrolled once it shows the entry that is being opened.
+const offsetToRestore = () => shown ? 0 : scrollOffsets.get(entry?.key) ?? 0;
 
 // ---- The points ----
 
@@ -85,7 +87,7 @@ function updateEntry() {
     // The address of a link stays until the user goes on from there.
     if (!writeEntry('replaceState', entry, address)) return;
   }
-  if (!shown) scrollTo(0, scrollOffsets.get(entry.key) ?? 0);
+  if (!shown) scrollTo(0, offsetToRestore());
   shown = {name, address};
   if (isNewPlace) keepPoint();
   // Back can close a menu only if there is an earlier entry on this page.
@@ -104,9 +106,12 @@ function currentLink() {
 
 // A static server says nothing about caching, so a browser would keep a lecturer's file for days.
 // Asking whether it has changed is not enough either, since some servers compare whole seconds.
-const fetchScript = (url, timeout) => fetch(url, {cache: 'no-store', signal: AbortSignal.timeout(timeout)})
-    .then(async answer => ({url, status: answer.status, text: await answer.text()}))
-    .catch(({name}) => ({url, status: name === 'TimeoutError' ? -1 : 0}));
+function fetchScript(url, timeout) {
+  const signal = AbortSignal.timeout(timeout);  // WebKit's error does not say that it has expired.
+  return fetch(url, {cache: 'no-store', signal})
+      .then(async answer => ({url, status: answer.status, text: await answer.text()}))
+      .catch(() => ({url, status: signal.aborted ? -1 : 0}));
+}
 
 function addDownload(module, {url, status, text}) {
   pass(module, 'download', text);

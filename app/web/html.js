@@ -122,6 +122,8 @@ function followForms() {
   document.querySelector('.form .here')?.scrollIntoView({block: 'center'});
   const field = (dialog.open ? dialog : content).querySelector('[autofocus]');
   if (!field || (embedded && !document.hasFocus())) return;
+  // Firefox and WebKit would scroll to the field later, away from where Back has returned to.
+  if (offsetToRestore() > 0) return;
   field.focus();
   // Typing continues a draft, but replaces a proposed text.
   if (field.dataset.draft) field.setSelectionRange(field.value.length, field.value.length);
