@@ -87,7 +87,7 @@ void FollowSavedExam(const View& view) {
         exam.page_index += 1;
     if (saved.score && !std::exchange(exam.is_submitted, true))
         exam.page_index = exam.questions.size();
-    // A reload returns to the very question.
+    // A reload returns to the same question.
     if (is_first && ui.exam_page && *ui.exam_page < exam.questions.size())
         exam.page_index = *ui.exam_page;
 }

@@ -94,7 +94,7 @@ struct EditedPanel;
 // What `Screen::kFailure` says.
 struct Failure {
     raft::LocalizedText cause{};
-    bool asks_for_file = false;  // The user can mend it by opening a file again.
+    bool asks_for_file = false;  // The user must open a file again.
 };
 
 // The input of all views for one frame. Built in app/shell/view_input.cpp.

@@ -303,12 +303,4 @@ Result<LoadedScript> ScriptOf(const Link& link) {
     return SandboxScript();
 }
 
-std::string_view SourceOf(const LoadedScript& script) {
-    const std::string& source = script.path_or_id;
-    const bool is_too_long =
-        source.starts_with(kStoryPrefix) &&
-        (source.size() >= kLinkLengthMax || script.source_text.size() > kPackedTextMax);
-    return is_too_long ? kStoryPrefix : source;
-}
-
 }  // namespace app::core

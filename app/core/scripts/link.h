@@ -93,8 +93,4 @@ inline constexpr std::size_t kLinkLengthMax = 8000;
 // caller that can fetch the URL uses `LoadScriptText` instead.
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
 
-// Returns the path, id or link from which a run of `script` began: "" for the sandbox, and
-// `kStoryPrefix` alone for a script that fits in no link.
-[[nodiscard]] std::string_view SourceOf(const LoadedScript& script);
-
 }  // namespace app::core

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/core/scripts/link.h"
+#include "app/core/scripts/packed_text.h"
 #include "app/core/workspace/clicker.h"
 #include "app/core/workspace/learning.h"
 #include "app/core/workspace/run_links.h"
@@ -16,10 +17,12 @@ namespace {
 
 // Returns the part of an address that names `script`; empty if no link can, as for a file.
 std::string AddressOfScript(const LoadedScript& script) {
-    std::string source(SourceOf(script));
+    const std::string& source = script.path_or_id;
     if (script.kind == RunKind::kSandbox) return FormatLink({.opened_screen = views::Screen::kRun});
     if (IsBuiltin(source)) return FormatLink({.scenario_id = source});
-    if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
+    if (source.starts_with(kStoryPrefix) && source.size() < kLinkLengthMax &&
+        script.source_text.size() <= kPackedTextMax)
+        return source;
     return IsAddress(source) ? FormatLink({.script_url = source}) : "";
 }
 

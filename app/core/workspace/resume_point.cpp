@@ -3,7 +3,7 @@
 #include "app/core/workspace/resume_point.h"
 
 #include <algorithm>
-#include <array>
+#include <iterator>
 #include <utility>
 
 #include "app/core/runs/run_text.h"
@@ -11,6 +11,7 @@
 #include "app/core/storage/stored_value.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/types/enum_names.h"
 
 namespace app::core {
 
@@ -91,38 +92,42 @@ Result<Autosave> SavedRunAt(const RunPoint& point, const Autosaves& autosaves) {
 
 namespace {
 
-template <class Enum>
-using Name = std::pair<Enum, std::string_view>;
+using raft::sim::EnumName;
 
-constexpr auto kKindNames =
-    std::to_array<Name<RunPoint::Kind>>({{RunPoint::Kind::kScript, "script"},
-                                         {RunPoint::Kind::kSandbox, "sandbox"},
-                                         {RunPoint::Kind::kSideRun, "side-run"},
-                                         {RunPoint::Kind::kScene, "scene"},
-                                         {RunPoint::Kind::kCounterexample, "counterexample"}});
+constexpr EnumName<RunPoint::Kind> kKindNames[] = {
+    {RunPoint::Kind::kScript, "script"},
+    {RunPoint::Kind::kSandbox, "sandbox"},
+    {RunPoint::Kind::kSideRun, "side-run"},
+    {RunPoint::Kind::kScene, "scene"},
+    {RunPoint::Kind::kCounterexample, "counterexample"},
+};
 // `Screen::kFailure` is no place to return to.
-constexpr auto kScreenNames =
-    std::to_array<Name<views::Screen>>({{views::Screen::kRun, "run"},
-                                        {views::Screen::kStart, "start"},
-                                        {views::Screen::kMockExam, "exam"},
-                                        {views::Screen::kTakeaways, "learned"},
-                                        {views::Screen::kRules, "rules"},
-                                        {views::Screen::kScenarios, "scenarios"},
-                                        {views::Screen::kModelChecker, "model-checker"},
-                                        {views::Screen::kExperiments, "experiments"},
-                                        {views::Screen::kStateEditor, "state-editor"},
-                                        {views::Screen::kDiskEditor, "disk-editor"}});
+constexpr EnumName<views::Screen> kScreenNames[] = {
+    {views::Screen::kRun, "run"},
+    {views::Screen::kStart, "start"},
+    {views::Screen::kMockExam, "exam"},
+    {views::Screen::kTakeaways, "learned"},
+    {views::Screen::kRules, "rules"},
+    {views::Screen::kScenarios, "scenarios"},
+    {views::Screen::kModelChecker, "model-checker"},
+    {views::Screen::kExperiments, "experiments"},
+    {views::Screen::kStateEditor, "state-editor"},
+    {views::Screen::kDiskEditor, "disk-editor"},
+};
 
 template <class Enum, std::size_t kCount>
-std::string_view NameIn(const std::array<Name<Enum>, kCount>& names, Enum value) {
-    const auto found = std::ranges::find(names, value, &Name<Enum>::first);
-    return found == names.end() ? "" : found->second;
+const char* NameIn(const EnumName<Enum> (&rows)[kCount], Enum value) {
+    const auto* const row = std::ranges::find(rows, value, &EnumName<Enum>::value);
+    return row == std::end(rows) ? "" : row->name;
 }
 
 template <class Enum, std::size_t kCount>
-std::optional<Enum> ValueIn(const std::array<Name<Enum>, kCount>& names, const StoredValue& name) {
-    const auto found = std::ranges::find(names, name.Text(), &Name<Enum>::second);
-    return found == names.end() ? std::nullopt : std::optional(found->first);
+std::optional<Enum> ValueIn(const EnumName<Enum> (&rows)[kCount], const StoredValue& stored) {
+    const std::string name = stored.Text();
+    for (const EnumName<Enum>& row : rows) {
+        if (name == row.name) return row.value;
+    }
+    return std::nullopt;
 }
 
 Json JsonOfMoment(const std::optional<Moment>& moment) {

@@ -53,9 +53,9 @@ Result<Workspace> StartWorkspace(const StartOptions& options, views::UiState& ui
             return Error{opened.error()};
     } else {
         if (ui.settings.show_start_page_at_launch) started.OpenScreen(views::Screen::kStart);
-        const ResumePoint point = LaunchPoint(ui.settings);
-        if (options.resumes_place && !options.starts_afresh && !options.seed && !point.runs.empty())
-            Restore(point, started, ui);
+        const bool resumes = options.resumes_place && !options.starts_afresh && !options.seed;
+        const ResumePoint point = resumes ? LaunchPoint(ui.settings) : ResumePoint();
+        if (!point.runs.empty()) Restore(point, started, ui);
     }
     started.NarrateLaterScripts();
     // A long script may still be loading.

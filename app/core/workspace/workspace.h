@@ -153,9 +153,8 @@ class Workspace {
     void ReportLaterFailure(decltype(Opening::on_failure) report) {
         if (opening_) opening_->on_failure = std::move(report);
     }
-    // Like `Open`, for `script`. An unfinished lesson resumes where `progress` has it.
-    // For a damaged script it offers the valid prefix; an error becomes the
-    // notice.
+    // Like `Open`, for `script`. An unfinished lesson resumes where `progress` has it. For a
+    // damaged script it offers the valid prefix; an error becomes the notice.
     void Open(OpenedScript script, Placement placement = Placement::kAlone,
               const raft::course::StudentProgress& progress = {});
     // The same for the script that `request` names.

@@ -116,8 +116,9 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     }
     OpenRun next = NewRun(std::get<LoadedScript>(std::move(opened)));
     const LoadedScript& script = next.run->script();
-    if (const auto left_at = PlaceIn(script, progress);
-        RecordsAnswers(script.kind) && left_at.page > 1) {
+    const auto left_at = RecordsAnswers(script.kind) ? PlaceIn(script, progress)
+                                                     : raft::course::StudentProgress::Place();
+    if (left_at.page > 1) {
         next.run->lesson().lesson_runner().SetAnswers(left_at.answers);
         next.run->jobs().ResumeAt(next.run->ExistingPage(left_at.page));
     }
