@@ -53,6 +53,7 @@ raftarium_library(render_views
     panels/caption.cpp
     panels/definitions.cpp
     panels/events_panel.cpp
+    panels/goal_panel.cpp
     panels/rules_panel.cpp
     panels/server_panel.cpp
     panels/timeline_strip.cpp

@@ -9,6 +9,7 @@ target_sources(app PRIVATE
     fuzz_command.cpp
     link_command.cpp
     list_command.cpp
+    marking.cpp
     render_command.cpp
     round_list.cpp
     run_command.cpp

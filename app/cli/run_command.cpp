@@ -1,9 +1,11 @@
-// `raftarium run`: runs a script without a window and prints its events, or checks a JSON trace.
+// `raftarium run`: runs a script without a window and prints its events, marks submissions, or
+// checks a JSON trace.
 
 #include <filesystem>
 #include <string>
 
 #include "app/cli/common_flags.h"
+#include "app/cli/marking.h"
 #include "app/cli/round_list.h"
 #include "app/cli/subcommands.h"
 #include "app/core/scripts/input_files.h"
@@ -35,9 +37,13 @@ constexpr Usage kRunUsage{
 
 Usage:
   raftarium run FILE [OPTIONS]
+  raftarium run CHALLENGE SUBMISSION... [--json] [-o FILE]
   raftarium run TRACE... [OPTIONS]
 
 FILE is a script, a link, the name of a scenario (see raftarium list), or - for standard input.
+
+CHALLENGE is a FILE with a goal. A SUBMISSION is a saved run, a link, or a file that contains a
+link. Each gets one line: solved, not solved or refused. See "Homework" in the documentation.
 
 TRACE is a file, or -, in which your own Raft has printed a line of JSON at each state change:
   {"at": 1.203, "server": "S1", "term": 4, "role": "leader", "log": [[1, "x=1"]], "commit": 1}
@@ -47,8 +53,9 @@ first line that breaks each is reported. The events are printed only with --all 
 
 {options}
 
-Exit status: 0 success, 1 an expectation or a command failed, or a trace has a violation, a broken
-rule or a failed test, 2 usage, syntax or I/O error, or a part of a trace could not be checked.
+Exit status: 0 success, 1 an expectation or a command failed, a submission is no solution, or a
+trace has a violation, a broken rule or a failed test, 2 usage, syntax or I/O error, or a part of
+a trace could not be checked.
 
 Examples:
   $ raftarium run leader-crash --seed 7 --set prevote=on
@@ -308,6 +315,23 @@ Result<int> CheckTrace(const raft::json_trace::Trace& trace, const RunOptions& o
     return SaveOutput(options, text, status != 2, ExampleOutputName(options), status);
 }
 
+Result<int> MarkSubmissions(const Result<core::LoadedScript>& challenge, const RunOptions& options,
+                            const ScriptFlags& script_flags) {
+    if (!challenge.ok()) return Error{challenge.error()};
+    if (options.print_all_events || options.prints_summary || options.prints_rounds ||
+        !options.test_name.empty() || script_flags.seed || script_flags.allow_partial ||
+        !script_flags.cluster.Lines().empty())
+        return Error{_("only --json, -o and --lang apply to the marking of submissions")};
+    const auto marks = Mark(challenge.value(), std::span(options.inputs).subspan(1), options.json,
+                            options.language);
+    if (!marks.ok()) return Error{marks.error()};
+    const int status = marks.value().are_all_solved ? 0 : 1;
+    if (!options.output_path.empty())
+        return SaveOutput(options, marks.value().text, true, "verdicts.txt", status);
+    Print(marks.value().text);
+    return status;
+}
+
 }  // namespace
 
 Result<int> RunMain(CommandLine& args) {
@@ -319,7 +343,7 @@ Result<int> RunMain(CommandLine& args) {
              _("Print only a summary: the few steps that the outcome depends on"));
     args.Add("--rounds", options.prints_rounds,
              _("Print only the captions: one for each press of Step"));
-    args.Add("--json", options.json, _("Print every event as one line of JSON"));
+    args.Add("--json", options.json, _("Print every event or verdict as one line of JSON"));
     AddOutputFlag(args, options.output_path, _("Write to FILE instead of standard output"));
     script_flags.AddWithPartialTo(args);
     args.Add("--test", "NAME", options.test_name,
@@ -339,6 +363,9 @@ Result<int> RunMain(CommandLine& args) {
     if (options.inputs.size() == 1 && source != kStandardInput &&
         !std::filesystem::exists(source, error))
         return RunLoadedScript(script_flags.Load(source, options.language), options);
+    if (const auto challenge =
+            options.inputs.size() > 1 ? LoadChallengeToMark(source) : std::nullopt)
+        return MarkSubmissions(*challenge, options, script_flags);
     const auto input = core::ReadInput(options.inputs);
     if (!input.ok()) return Error{input.error()};
     if (const auto* const text = std::get_if<std::string>(&input.value())) {

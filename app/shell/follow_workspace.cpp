@@ -58,6 +58,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
         ui.Close(views::Dialog::kBrowse);
     }
     ui.script_view_state = {};
+    ui.shows_goal = run.script().challenge != nullptr;
     ui.dialog_states.erase(views::Dialog::kAllSlides);  // It stays open during a reload.
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();
@@ -73,7 +74,7 @@ void IntroduceScript(Workspace& workspace, views::UiState& ui, bool opened_by_us
     const core::LoadedScript& script = workspace.saved_run().script();
     const bool is_lesson = RecordsAnswers(script.kind);
     if (opened_by_user && !is_lesson && script.kind != core::RunKind::kLecture &&
-        core::FindScenario(script.path_or_id) &&
+        script.kind != core::RunKind::kChallenge && core::FindScenario(script.path_or_id) &&
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
     const bool is_presented = OpensInPresentMode(script);

@@ -120,6 +120,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .at_end = document.at_end(),
         .notice = NoticeOf(run),
         .narration = run.narration(),
+        .challenge = run.script().challenge.get(),
+        .standing = document.Standing(),
         .scrubber = scrubber.StateAt(run.history().position()),
         .scenarios = core::Scenarios(),
         .topics = core::Course(),

@@ -1,7 +1,10 @@
-# Lessons, exercises, the glossary and the search.
+# Lessons, exercises, challenges, the glossary and the search.
 raftarium_library(raft_course
     catalog/scenario.cpp
     catalog/student_progress.cpp
+    challenges/challenge.cpp
+    challenges/challenge_judge.cpp
+    challenges/out_of_reach.cpp
     help/faq.cpp
     help/glossary.cpp
     help/search_index.cpp
@@ -14,6 +17,7 @@ raftarium_library(raft_course
     lessons/page_track.cpp
     lessons/requested_action.cpp
     lessons/script_pages.cpp
+    lessons/task_rules.cpp
     lessons/what_if_title.cpp
     practice/commit_exercises.cpp
     practice/crash_exercises.cpp

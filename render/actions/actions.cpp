@@ -6,6 +6,8 @@
 #include <initializer_list>
 #include <utility>
 
+#include "raft/base/text.h"
+#include "raft/course/challenges/challenge.h"
 #include "raft/explain/rules/rules.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/setup_commands.h"
@@ -344,6 +346,7 @@ void IntoDock(const View& view, ViewKind kind) {
     if (view.place().in_present_mode && kind != ViewById("logs") && kind != ViewById("rules"))
         view.PostIntent(SetPresentMode{false});
     ui.why_not_goal.reset();
+    ui.shows_goal = false;
     if (ui.settings.stage_view == kind || kind == ViewById("ring"))
         PutOnStage(ui, ViewById("ring"));
     if (kind != ViewById("ring")) ui.settings.dock_view = kind;
@@ -647,7 +650,15 @@ MsgId NameOf(ActionGroup group) {
     RAFT_CHECK(false);
 }
 
+bool IsOffered(const View& view, const ActionSpec& spec) {
+    const raft::course::Challenge* const challenge = view.app_state.challenge;
+    return challenge == nullptr || spec.keywords.empty() ||
+           std::ranges::any_of(raft::SplitWords(spec.keywords),
+                               [&](std::string_view word) { return challenge->Allows(word); });
+}
+
 MsgId DisabledReason(const View& view, const ActionSpec& spec) {
+    if (!IsOffered(view, spec)) return _("This challenge does not allow that.");
     // The class would see whichever run was open last.
     const bool presents = spec.id == Action::kPresent || spec.id == Action::kStartPresenting ||
                           spec.id == Action::kPresenterView;

@@ -116,6 +116,8 @@ struct ActionSpec {
     ActionGroup group = ActionGroup::kPlayback;
     bool toggles_dialog = false;            // Toggles a dialog or a screen.
     std::optional<ActionScope> scope = {};  // Defaults to the scope of its group.
+    // The commands that it can give, as words. A challenge offers it only if it allows one of them.
+    std::string_view keywords{};
 };
 
 // Returns all actions, sorted by group.
@@ -124,6 +126,8 @@ struct ActionSpec {
 [[nodiscard]] const ActionSpec& SpecOf(Action action);
 [[nodiscard]] MsgId NameOf(ActionGroup group);
 
+// Returns false if the run is a challenge that does not allow the action.
+[[nodiscard]] bool IsOffered(const View& view, const ActionSpec& spec);
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
 [[nodiscard]] MsgId DisabledReason(const View& view, const ActionSpec& spec);
 // Returns why the speed cannot be changed; empty if it can.

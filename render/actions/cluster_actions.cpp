@@ -177,7 +177,8 @@ std::vector<ActionSpec> CrashRows() {
              _("A crashed server keeps only its persistent state. Click a server to choose it."),
          .handler = crash,
          .disabled_reason = WhyNoCrash,
-         .id = Action::kCrash},
+         .id = Action::kCrash,
+         .keywords = "crash"},
         {.title = _("Restart a server"),
          .description =
              _("A crashed server starts again from its persistent state, as a follower."),
@@ -187,14 +188,16 @@ std::vector<ActionSpec> CrashRows() {
              [](const View& view) {
                  return Unless(RestartTarget(view).has_value(), _("No server has crashed."));
              },
-         .id = Action::kRestartServer},
+         .id = Action::kRestartServer,
+         .keywords = "restart"},
         // Unlike a button, a key does not show its target, so it must stay with the selection.
         {.title = _("Crash or restart the selected server"),
          .description = _("Without a selection, crash the leader."),
          .chords = {ImGuiKey_C},
          .handler = [=](const View& view) { selected_is_down(view) ? restart(view) : crash(view); },
          .disabled_reason =
-             [=](const View& view) { return selected_is_down(view) ? MsgId() : WhyNoCrash(view); }},
+             [=](const View& view) { return selected_is_down(view) ? MsgId() : WhyNoCrash(view); },
+         .keywords = "crash restart"},
     };
 }
 
@@ -207,7 +210,8 @@ ActionSpec ChangeAction(MsgId title, MsgId description,
             [=](const View& view) {
                 DoClusterCommand(view, sim::ChangeMembers{make_change(view)});
             },
-        .disabled_reason = [=](const View& view) { return WhyNoChange(view, make_change(view)); }};
+        .disabled_reason = [=](const View& view) { return WhyNoChange(view, make_change(view)); },
+        .keywords = "add promote remove"};
 }
 
 std::vector<ActionSpec> ActionBarRows() {
@@ -220,7 +224,8 @@ std::vector<ActionSpec> ActionBarRows() {
              [](const View& view) {
                  DoClusterCommand(view, NextPut(view.cluster, RequestTarget(view, false)));
              },
-         .id = Action::kPropose},
+         .id = Action::kPropose,
+         .keywords = "put"},
         {.title = _("Read a value"),
          .description = _("A client reads x. Set the read mode in Options > Clients."),
          .chords = {ImGuiKey_R},
@@ -228,7 +233,8 @@ std::vector<ActionSpec> ActionBarRows() {
              [](const View& view) {
                  DoClusterCommand(view, NextGet(view.cluster, RequestTarget(view, true)));
              },
-         .id = Action::kRead},
+         .id = Action::kRead,
+         .keywords = "get"},
         {.title = _("Partition the network…"),
          .description = _("Isolate the leader, or split the servers into two groups."),
          .chords = {ImGuiKey_X},
@@ -237,13 +243,15 @@ std::vector<ActionSpec> ActionBarRows() {
              [](const View& view) {
                  return Unless(view.cluster.servers().size() > 1, _("There is only one server."));
              },
-         .id = Action::kPartition},
+         .id = Action::kPartition,
+         .keywords = "partition isolate"},
         {.title = _("Heal the network"),
          .description = _("End every partition by restoring all cut links."),
          .chords = {ImGuiKey_H},
          .handler = [](const View& view) { view.Do(sim::Heal{}); },
          .disabled_reason = [](const View& view) { return WhyNoHeal(view.cluster); },
-         .id = Action::kHeal},
+         .id = Action::kHeal,
+         .keywords = "heal"},
         {.title = _("Take a snapshot"),
          .description = _("The server replaces the entries that it has applied with a snapshot."),
          .chords = {ImGuiKey_S},
@@ -256,7 +264,8 @@ std::vector<ActionSpec> ActionBarRows() {
                  const auto id = TargetOf(view, Action::kSnapshot);
                  return id ? WhyNoSnapshot(view.cluster.server(*id)) : kAllCrashed;
              },
-         .id = Action::kSnapshot},
+         .id = Action::kSnapshot,
+         .keywords = "snapshot"},
         {.title = _("Start or stop random faults"),
          .description = _("Servers crash and links are cut at random, while a client keeps "
                           "writing. A second press repairs the fault and stops."),
@@ -266,7 +275,8 @@ std::vector<ActionSpec> ActionBarRows() {
                  if (!view.cluster.runs_random_faults()) view.PostIntent(Play{});
              },
          .id = Action::kRandomFaults,
-         .scope = ActionScope::kSandbox},
+         .scope = ActionScope::kSandbox,
+         .keywords = "random-faults"},
     };
 }
 
@@ -276,7 +286,8 @@ std::vector<ActionSpec> MembersAndOptionsRows() {
          .description = _("Add or remove servers, one at a time or by joint consensus."),
          .handler = [](const View& view) { OpenClusterMenu(view, Submenu::kMembers); },
          .id = Action::kMembers,
-         .scope = ActionScope::kSandbox},
+         .scope = ActionScope::kSandbox,
+         .keywords = "add promote remove change"},
         ChangeAction(_("Add a server"),
                      _("The leader starts a membership change that adds one server."), AddChange),
         ChangeAction(_("Add a server or promote a learner"),
@@ -291,23 +302,28 @@ std::vector<ActionSpec> MembersAndOptionsRows() {
                           "protocol options."),
          .handler = TogglesOptions(Submenu::kClusterOptions),
          .id = Action::kOptions,
-         .scope = ActionScope::kSandbox},
+         .scope = ActionScope::kSandbox,
+         .keywords = "set"},
     };
 }
 
 // Returns an action that needs a selected server.
-ActionSpec ServerAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
+ActionSpec ServerAction(std::string_view keywords, MsgId title, MsgId description,
+                        std::vector<KeyChord> chords,
                         void (*handler)(const View&, const sim::Server&),
                         MsgId (*disabled_reason)(const sim::Cluster&,
                                                  const sim::Server&) = nullptr) {
-    return {title, description, std::move(chords),
-            [=](const View& view) { handler(view, *SelectedServer(view)); },
-            [=](const View& view) -> MsgId {
+    return {.title = title,
+            .description = description,
+            .chords = std::move(chords),
+            .handler = [=](const View& view) { handler(view, *SelectedServer(view)); },
+            .disabled_reason = [=](const View& view) -> MsgId {
                 const sim::Server* const server = SelectedServer(view);
                 if (server == nullptr) return _("Select a server first.");
                 return disabled_reason != nullptr ? disabled_reason(view.cluster, *server)
                                                   : MsgId();
-            }};
+            },
+            .keywords = keywords};
 }
 
 std::vector<ActionSpec> SelectionRows() {
@@ -315,12 +331,12 @@ std::vector<ActionSpec> SelectionRows() {
     using sim::Server;
     return {
         ServerAction(
-            _("Force an election timeout"), _("The selected server's election timer expires now."),
-            {ImGuiKey_T},
+            "timeout", _("Force an election timeout"),
+            _("The selected server's election timer expires now."), {ImGuiKey_T},
             [](const View& view, const Server& server) { view.Do(sim::FireTimeout{server.id()}); },
             [](const Cluster&, const Server& server) { return WhyNoTimeout(server); }),
         ServerAction(
-            _("Pause or resume the selected server"),
+            "pause resume", _("Pause or resume the selected server"),
             _("A paused server does nothing, but keeps its memory."), {},
             [](const View& view, const Server& server) {
                 view.Do(server.paused() ? sim::Command(sim::Resume{server.id()})
@@ -330,13 +346,13 @@ std::vector<ActionSpec> SelectionRows() {
                 return Unless(server.up(), WhyNotRunning(server));
             }),
         ServerAction(
-            _("Transfer leadership to the selected server"),
+            "transfer", _("Transfer leadership to the selected server"),
             _("The leader brings it up to date and then tells it to start an election."), {},
             [](const View& view, const Server& server) {
                 DoClusterCommand(view, sim::TransferLeadershipCommand{server.id()});
             },
             WhyNoTransfer),
-        ServerAction(_("Edit the selected server's persistent state…"),
+        ServerAction("edit", _("Edit the selected server's persistent state…"),
                      _("Change its currentTerm, votedFor and log."), {},
                      [](const View& view, const Server& server) {
                          view.PostIntent(EditDisk{SlotOf(view.cluster, server.id())});
@@ -353,7 +369,8 @@ std::vector<ActionSpec> SelectionRows() {
                      FlightAt(view.cluster, view.ui.picture.selected_target) != nullptr ||
                          ClientMessageAt(view.cluster, view.ui.picture.selected_target) != nullptr,
                      _("Select a message first."));
-             }},
+             },
+         .keywords = "drop"},
     };
 }
 

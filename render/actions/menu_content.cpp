@@ -6,6 +6,7 @@
 #include <initializer_list>
 
 #include "raft/base/text.h"
+#include "raft/course/challenges/challenge.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/manual_commands.h"
 #include "raft/sim/commands/message_commands.h"
@@ -738,6 +739,53 @@ void KeepRowsOf(const View& view, Submenu submenu, Menu& menu) {
     MenuBuilder(view, menu).Separate().AddSubmenu(_("Rare faults…"), Submenu::kFaults);
 }
 
+// ---- In a challenge ----
+
+// Puts the basic actions first, in rows that every server has in every state. A student repeats
+// them many times, and a wrong one can lose the challenge.
+void PutBasicRowsFirst(const View& view, const sim::Server& server, Menu& menu) {
+    const NodeId id = server.id();
+    std::vector<MenuRow> other_rows = std::exchange(menu.rows, {});
+    MenuBuilder builder(view, menu);
+    const sim::ClientCommand put = NextPut(view.cluster, id);
+    builder.Add(_("Force an election timeout"), sim::FireTimeout{id}, WhyNoTimeout(server));
+    builder.Add(ProposeLabel(view, put), sim::Command(put), WhyNotRunning(server));
+    builder.Add(_("Crash", "action bar"), sim::Crash{id},
+                Unless(server.up(), WhyNotRunning(server)));
+    builder.Add(_("Restart", "action bar"), sim::Restart{id},
+                Unless(!server.up(), _("The server has not crashed.")));
+    builder.Add(_("Isolate"), sim::Isolate{id}, WhyNoIsolation(view.cluster, id));
+    builder.Add(_("Heal the network"), sim::Heal{}, WhyNoHeal(view.cluster));
+    for (MenuRow& row : other_rows) {
+        const auto* const command = row.intent.As<sim::Command>();
+        if (command == nullptr || !command->Is<sim::FireTimeout, sim::ClientCommand, sim::Crash,
+                                               sim::Restart, sim::Isolate, sim::Heal, sim::Cut>())
+            menu.rows.push_back(std::move(row));
+    }
+}
+
+// Removes the rows that the run's challenge does not allow, if it has one.
+void KeepAllowedRows(const View& view, Menu& menu) {
+    const raft::course::Challenge* const challenge = view.app_state.challenge;
+    if (challenge == nullptr) return;
+    const auto is_forbidden = [&](const MenuRow& row) {
+        if (row.submenu) {
+            return !IsOffered(view, SpecOf(row.submenu == Submenu::kPartition ? Action::kPartition
+                                                                              : Action::kMembers));
+        }
+        if (row.intent.As<EditDisk>() != nullptr) return !challenge->Allows("edit");
+        const Intent& intent = row.values.empty() ? row.intent : row.values.front().intent;
+        const auto* const command = intent.As<sim::Command>();
+        return command == nullptr || !challenge->ForbiddenPartOf(*command).empty();
+    };
+    const auto before_picker = std::span(menu.rows).first(menu.picker_row_index);
+    if (menu.picker_server_count > 0 && is_forbidden(menu.rows[menu.picker_row_index]))
+        menu.picker_server_count = 0;
+    menu.picker_row_index -=
+        static_cast<std::size_t>(std::ranges::count_if(before_picker, is_forbidden));
+    std::erase_if(menu.rows, is_forbidden);
+}
+
 }  // namespace
 
 ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
@@ -789,12 +837,17 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
         return menu;
     }
     if (cluster.is_read_only()) return menu;
-    if (target.kind == TargetKind::kRing) return ClusterMenuOf(view, place);
+    if (target.kind == TargetKind::kRing) {
+        menu = ClusterMenuOf(view, place);
+        KeepAllowedRows(view, menu);
+        return menu;
+    }
     const NodeId a = NodeAt(target.id);
     const NodeId b = NodeAt(target.secondary_id);
     if (const auto* server = ServerAt(cluster, target)) {
         menu.title = builder.Names({a}) + " · " + ServerTitle(view, *server);
         AddServerRows(view, *server, builder);
+        if (view.app_state.challenge != nullptr) PutBasicRowsFirst(view, *server, menu);
     } else if (const auto* in_flight_message = FlightAt(cluster, target)) {
         menu.title = raft::NameOf(raft::TypeOf(in_flight_message->message));
         AddMessageRows(cluster, *in_flight_message, builder);
@@ -806,6 +859,7 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
                                  {{"a", builder.Names({a})}, {"b", builder.Names({b})}});
         AddLinkRows(cluster, a, b, builder);
     }
+    KeepAllowedRows(view, menu);
     if (place.submenu != Submenu::kAll) KeepRowsOf(view, place.submenu, menu);
     return menu;
 }

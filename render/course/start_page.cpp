@@ -49,7 +49,7 @@ void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
 }
 
-// Returns whether a lesson was finished, or a scenario opened.
+// Returns whether a lesson was finished, a challenge solved, or a scenario opened.
 bool IsDone(const View& view, const Scenario& scenario) {
     return view.ui.progress.completed_ids.contains(scenario.id);
 }
@@ -313,6 +313,21 @@ void DescribeExercises(Form& form) {
     }
 }
 
+void DescribeChallenges(Form& form) {
+    const View& view = form.view;
+    const auto topic = std::ranges::find(view.app_state.topics, raft::course::kChallengeTopicLetter,
+                                         &Topic::code_letter);
+    if (topic == view.app_state.topics.end()) return;
+    for (const std::size_t i : topic->scenario_indexes) {
+        const Scenario& challenge = view.app_state.scenarios[i];
+        FormRow row = ProgressRowOf(view, challenge);
+        row.tag = raft::FormatText(_("Lesson {n}"), {{"n", challenge.taught_in_lesson}});
+        row.is_compact = true;
+        if (!row.icon) row.icon = Icon::kCircle;
+        if (form.Row(row)) OpenAndClose(view, {challenge.id});
+    }
+}
+
 // ---- What the student has learned ----
 
 // Returns the line (from 1) of the text that goes with the lesson's main picture, or 0.
@@ -416,6 +431,7 @@ struct StartPage {
     std::string query{};
     bool lists_lectures = false;
     bool lists_exercises = false;
+    bool lists_challenges = false;
     UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the run's.
 };
 
@@ -530,6 +546,10 @@ void DescribePractice(Form& form, const raft::course::ReviewOffer& review) {
     bool& lists_exercises = view.ViewState<StartPage>().lists_exercises;
     if (form.Button(_("Exercises"), {.is_link = true, .is_on = lists_exercises}))
         lists_exercises = !lists_exercises;
+    bool& lists_challenges = view.ViewState<StartPage>().lists_challenges;
+    if (form.Button(_("Challenges"), {.is_link = true, .is_on = lists_challenges}))
+        lists_challenges = !lists_challenges;
+    if (lists_challenges) DescribeChallenges(form);
     if (lists_exercises) DescribeExercises(form);
 }
 

@@ -87,8 +87,10 @@ void WriteClusterMenus(const View& view, HtmlWriter& html) {
         html.Close();
     };
     auto& places = view.ScriptViewState<Places>();
-    write("partition", view.Say(_("Partition…", "action bar")), places.partition);
-    write("members", view.Say(_("Members…", "action bar")), places.members);
+    if (IsOffered(view, SpecOf(Action::kPartition)))
+        write("partition", view.Say(_("Partition…", "action bar")), places.partition);
+    if (IsOffered(view, SpecOf(Action::kMembers)))
+        write("members", view.Say(_("Members…", "action bar")), places.members);
 }
 
 void WritePlaybackButtons(const View& view, HtmlWriter& html) {

@@ -47,8 +47,19 @@ constexpr std::array<ActionButton, 9> kActionButtons{{
     {Action::kRandomFaults, "###random-faults", _("Random faults")},
 }};
 
-std::size_t ActionBarRowCount(const Theme& theme, float width) {
-    return width < kOneRowWidth * theme.scale ? 2 : 1;
+std::vector<ActionButton> OfferedButtons(const View& view) {
+    std::vector<ActionButton> buttons;
+    for (const ActionButton& button : kActionButtons) {
+        if (IsOffered(view, SpecOf(button.action))) buttons.push_back(button);
+    }
+    return buttons;
+}
+
+std::size_t ActionBarRowCount(const View& view, float width) {
+    constexpr std::size_t kNarrowRowButtonsMax = 5;
+    const std::size_t count = OfferedButtons(view).size();
+    if (count == 0) return 0;
+    return width < kOneRowWidth * view.theme.scale && count > kNarrowRowButtonsMax ? 2 : 1;
 }
 
 // Returns the height in unscaled pixels. A phone's buttons must be large enough for a finger.
@@ -224,7 +235,7 @@ void DrawWaitingChange(const View& view, const Rect& row) {
 
 float ActionBarHeight(const View& view, float width) {
     if (view.cluster.is_read_only() || !view.shows_controls) return 0;
-    const auto rows = static_cast<float>(ActionBarRowCount(view.theme, width));
+    const auto rows = static_cast<float>(ActionBarRowCount(view, width));
     return (rows * (ActionButtonHeight(view.theme) + kActionGap) + kActionGap) * view.theme.scale;
 }
 
@@ -234,14 +245,14 @@ void DrawActionBar(const View& view, const Rect& rect) {
     ImguiCanvas canvas = WindowCanvas(view);
     const float gap = kActionGap * theme.scale;
     const float width = std::min(rect.width() - gap, kActionBarWidthMax * theme.scale);
-    const std::size_t row_count = ActionBarRowCount(theme, rect.width());
-    const std::size_t column_count = kActionButtons.size() / row_count;
+    const std::vector<ActionButton> offered = OfferedButtons(view);
+    const std::size_t row_count = ActionBarRowCount(view, rect.width());
     const float height = ActionButtonHeight(theme) * theme.scale;
     Vec2 at = rect.min + Vec2{gap, gap};
     for (std::size_t row = 0; row < row_count; ++row) {
-        const auto buttons = std::span(kActionButtons)
-                                 .subspan(row * column_count,
-                                          row + 1 < row_count ? column_count : std::dynamic_extent);
+        const std::size_t column_count = offered.size() / row_count;
+        const auto buttons = std::span(offered).subspan(
+            row * column_count, row + 1 < row_count ? column_count : std::dynamic_extent);
         float preferred_width = 0;
         for (const ActionButton& button : buttons) preferred_width += PreferredWidth(view, button);
         for (const ActionButton& button : buttons) {
@@ -270,8 +281,10 @@ void WriteActionBar(const View& view, HtmlWriter& html) {
                          {"title", view.Say(reason)}}))
             Perform(view, button.action);
     };
-    for (const ActionButton& button : kActionButtons) write(button);
-    if (html.Button("options", view.Say(_("Options…")))) Perform(view, Action::kOptions);
+    for (const ActionButton& button : OfferedButtons(view)) write(button);
+    if (IsOffered(view, SpecOf(Action::kOptions)) &&
+        html.Button("options", view.Say(_("Options…"))))
+        Perform(view, Action::kOptions);
     if (view.ui.layout.suggestion.height() > 0 && CurrentSuggestion(view)) {
         const raft::course::Suggestion& suggestion = *CurrentSuggestion(view);
         if (html.Button("try-next", TryNextText(view, suggestion))) view.Do(suggestion.command);

@@ -283,7 +283,8 @@ Action CurrentSection(const View& view) {
     if (screen == Screen::kScenarios) return Action::kScenarios;
     if (screen != Screen::kRun) return IsCourseScreen(screen) ? Action::kCourse : Action::kTools;
     if (kind == RunKind::kCounterexample) return Action::kTools;
-    if (RecordsAnswers(kind) || kind == RunKind::kLecture) return Action::kCourse;
+    if (RecordsAnswers(kind) || kind == RunKind::kLecture || kind == RunKind::kChallenge)
+        return Action::kCourse;
     if (kind == RunKind::kOtherFreeRun) return Action::kOther;
     return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
 }

@@ -73,6 +73,8 @@ void DrawPicture(const View& view, const Rect& area) {
 [[nodiscard]] DrawView DrawFunctionOf(ViewKind kind);
 
 void DrawEvents(const View& view, const Rect& area);
+// Shows the current goal, how the run stands, and the hints. REQUIRES: the run is a challenge.
+void DrawGoal(const View& view, const Rect& area);
 void DrawServerPanel(const View& view, const Rect& area);
 // Shows the rules that a server applied for `AppState::focused_event`, or for the selected event.
 void DrawRules(const View& view, const Rect& area);

@@ -56,6 +56,9 @@ namespace {
 constexpr float kDockHeaderHeight = 38;
 constexpr float kMoreCaretWidth = 14;
 constexpr const char* kMoreId = "###more-tabs";
+constexpr ViewSpec kGoalTab{.id = "goal",
+                            .name = _("Goal"),
+                            .description = _("What the challenge asks for, and its hints.")};
 
 TextStyle TabStyle(const Theme& theme, bool current) {
     return {current ? theme.accent : theme.text_muted, theme.font_size.body, FontKind::kSemiBold};
@@ -66,26 +69,32 @@ float TabWidth(const View& view, Canvas& canvas, const MsgId& name) {
            2 * view.theme.spacing.small;
 }
 
-void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
+// Returns whether it was clicked.
+bool DrawTab(const View& view, Canvas& canvas, const ViewSpec& spec, bool current,
+             const Rect& box) {
     const Theme& theme = view.theme;
-    const bool current = DockView(view.ui) == kind;
-    ImGui::PushID(RowOf(kind).id);
-    // The first tab is stored as the default, with which Present mode shows the logs.
-    const bool is_default = kind == kMainTabs[0] && !view.ui.layout.is_compact;
-    if (InvisibleButtonAt("###tab", box))
-        view.ui.settings.dock_view = is_default ? ViewById("logs") : kind;
+    ImGui::PushID(spec.id);
+    const bool clicked = InvisibleButtonAt("###tab", box);
     const bool hovered = ImGui::IsItemHovered();
     // After a click, the tooltip would cover the view that it has opened.
-    if (!current) TooltipForLastItem(view, view.Say(RowOf(kind).description));
+    if (!current) TooltipForLastItem(view, view.Say(spec.description));
     ImGui::PopID();
     TextStyle style = TabStyle(theme, current);
     if (hovered && !current) style.color = theme.text;
     const float left = box.min.x + theme.spacing.small;
-    canvas.Text({left, box.center().y}, view.translator.Say(RowOf(kind).name), style);
-    if (!current) return;
+    canvas.Text({left, box.center().y}, view.translator.Say(spec.name), style);
+    if (!current) return clicked;
     canvas.FillRect(
         {{left, box.max.y - theme.thick_stroke}, {box.max.x - theme.spacing.small, box.max.y}}, 1,
         theme.accent);
+    return clicked;
+}
+
+void SelectTab(UiState& ui, ViewKind kind) {
+    // The first tab is stored as the default, with which Present mode shows the logs.
+    const bool is_default = kind == kMainTabs[0] && !ui.layout.is_compact;
+    ui.settings.dock_view = is_default ? ViewById("logs") : kind;
+    ui.shows_goal = false;
 }
 
 // Draws the button and the menu for the views that have no tab.
@@ -103,17 +112,20 @@ void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> ta
     if (!ImGui::BeginPopup(kMoreId)) return;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     const float width = 200 * theme.scale;
-    if (DrawMenuRow(view, {.label = view.Say(_("Enlarge this view"))}, false, width)) {
-        PutOnStage(view.ui, DockView(view.ui));
-        ImGui::CloseCurrentPopup();
+    if (!view.ui.shows_goal) {
+        if (DrawMenuRow(view, {.label = view.Say(_("Enlarge this view"))}, false, width)) {
+            PutOnStage(view.ui, DockView(view.ui));
+            ImGui::CloseCurrentPopup();
+        }
+        DrawMenuSeparator(view, width);
     }
-    DrawMenuSeparator(view, width);
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);
         if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
         const MenuRow row{.label = view.translator.Say(RowOf(kind).name)};
         if (!DrawMenuRow(view, row, false, width)) continue;
         view.ui.settings.dock_view = kind;
+        view.ui.shows_goal = false;
         ImGui::CloseCurrentPopup();
     }
     if (EscapePressed()) ImGui::CloseCurrentPopup();
@@ -147,17 +159,26 @@ void DrawDockTabs(const View& view, const Rect& head) {
         return Rect{{x - width, head.min.y}, {x, head.max.y}};
     };
     const float more_width = TabWidth(view, canvas, _("More")) + kMoreCaretWidth * theme.scale;
+    const auto draw_tab = [&](const ViewSpec& spec, bool current) {
+        return DrawTab(view, canvas, spec, current, take(TabWidth(view, canvas, spec.name)));
+    };
+    UiState& ui = view.ui;
+    if (view.app_state.challenge != nullptr && draw_tab(kGoalTab, ui.shows_goal))
+        ui.shows_goal = true;
     const std::vector<ViewKind> tabs = TabsWithin(view, canvas, head.max.x - more_width - x);
     for (const ViewKind tab : tabs) {
-        DrawTab(view, canvas, tab, take(TabWidth(view, canvas, RowOf(tab).name)));
+        if (draw_tab(RowOf(tab), !ui.shows_goal && DockView(ui) == tab)) SelectTab(ui, tab);
     }
     DrawMoreTabs(view, canvas, tabs, take(more_width));
 }
 
 void DrawDockPanel(const View& view, const Rect& area) {
+    // Present mode has this panel only for a goal.
+    if (view.ui.layout.is_presentation) return DrawGoal(view, area);
     const float header_bottom = std::round(area.min.y + kDockHeaderHeight * view.theme.scale);
     // A click on the tabs takes effect in the next frame, so that no view is drawn twice.
-    DrawFunctionOf(DockView(view.ui))(view, {{area.min.x, header_bottom}, area.max});
+    const DrawView draw = view.ui.shows_goal ? DrawGoal : DrawFunctionOf(DockView(view.ui));
+    draw(view, {{area.min.x, header_bottom}, area.max});
     const Rect head{area.min, {area.max.x, header_bottom}};
     BeginPanel("###dock", head, view.theme.panel_fill);
     DrawDockTabs(view, head);
@@ -295,10 +316,12 @@ void LayOut(const View& view, Vec2 size) {
         .shows_side_panels = ui.side_panels_open,
         .has_tall_dock = ui.why_not_goal || ui.why_event_id,
         .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
+        .has_goal = view.app_state.challenge != nullptr,
         .shows_caption = ui.caption_open || !ui.is_screenshot,
         .shows_suggestion = ui.settings.shows_suggestions && view.shows_controls &&
                             !view.cluster.is_read_only() && !has_timeline_lanes &&
-                            IsFreeRun(view.app_state.narration.kind),
+                            IsFreeRun(view.app_state.narration.kind) &&
+                            view.app_state.challenge == nullptr,
         .has_timeline_lanes = has_timeline_lanes,
         .narration_height = NarrationHeight(view),
         .action_bar_height = [&](float width) { return ActionBarHeight(view, width); }};
@@ -359,6 +382,7 @@ void DrawBareLayout(const View& view, Vec2 size) {
         {.scale = theme.scale,
          .shows_side_panels = shows_side_panel,
          .has_long_logs = HasLongLogs(view) && ui.settings.dock_view == ViewById("logs"),
+         .has_goal = view.app_state.challenge != nullptr && ui.bare_layout->is_interactive,
          .shows_caption = false});
     if (has_caption) layout.caption = {{0, title_height}, layout.top_bar.max};
     layout.top_bar.max.y = title_height;
@@ -371,7 +395,8 @@ void DrawBareLayout(const View& view, Vec2 size) {
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
     if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);
-    if (shows_side_panel) DrawFunctionOf(ui.settings.dock_view)(view, layout.logs);
+    if (IsShown(layout.logs)) DrawFunctionOf(ui.settings.dock_view)(view, layout.logs);
+    if (IsShown(layout.tabbed_panel)) DrawGoal(view, layout.tabbed_panel);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
     if (ui.settings.stage_view == ViewById("ring"))
@@ -628,6 +653,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         return intents;
     }
     FollowWhyNot(context);
+    ui.shows_goal = ui.shows_goal && app_state.challenge != nullptr;
     // A page has no control that would show the caption again. An export has its own setting.
     if (context.ShowsPageText() && !ui.is_screenshot &&
         (!ui.bare_layout || ui.bare_layout->is_interactive))

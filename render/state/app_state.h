@@ -20,6 +20,8 @@
 
 namespace raft::course {
 class PageTrack;
+struct Challenge;
+struct Standing;
 }  // namespace raft::course
 
 namespace raft::sim {
@@ -186,6 +188,9 @@ struct AppState {
     const raft::sim::Event* focused_event = nullptr;
     Notice notice{};
     Narration narration{};
+    // Both are set in a challenge, and null otherwise. Valid for the whole frame.
+    const raft::course::Challenge* challenge = nullptr;
+    const raft::course::Standing* standing = nullptr;
     ScrubberState scrubber{};
     // What undo and redo would affect, as a sentence; empty if nothing.
     raft::LocalizedText undo_text{};

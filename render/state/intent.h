@@ -188,6 +188,10 @@ struct PageRequest {
     bool operator==(const PageRequest&) const = default;
 };
 
+// In a challenge that is lost: returns to just before the action that has caused that, on a new
+// branch.
+struct GoBackToMistake {};
+
 // Shows the slide with this number, as it is written: 0 for the title slide, or a page from 1.
 struct GoToSlide {
     std::size_t number = 0;
@@ -217,7 +221,7 @@ using WorkspaceIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetSpeed, OpenScenario, Restart,
                  OpenSandbox, SetSandboxRules, ResizeCluster, Return, ResumeRun, CancelJob,
-                 PageRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 PageRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, GoBackToMistake, Quit>;
 
 // ---- Intents for the analyses (app/core/runs/analyses.cpp) ----
 

@@ -13,9 +13,12 @@ constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
 // On a phone: the shares of the dock and, in Present mode, of the logs in the height that they
 // divide with the stage.
 constexpr float kPhoneDockFraction = 0.455F;
+constexpr float kPhoneGoalFraction = 0.53F;
 constexpr float kPhoneLogsFraction = 0.4F;
 constexpr float kSideWidthFraction = 0.4375F;  // Eight log columns at 1280x720.
 constexpr float kPresentedLogsFraction = 0.49F;
+constexpr float kGoalFraction =
+    0.54F;  // Of the column that a challenge's goal shares with the logs.
 
 constexpr float kLogHeaderHeight = 70;  // The title and the index row.
 constexpr float kTalliesHeight = 56;    // Two lines.
@@ -53,6 +56,7 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     if (!out.is_compact) {
         const float preferred_height =
             options.logs_height > 0 ? options.logs_height
+            : options.has_goal      ? column.height() * (1 - kGoalFraction) / options.scale
                                     : std::max(kLogHeaderHeight + kTalliesHeight +
                                                    std::max(rows, 4.5F) * kLogRowPreferredHeight,
                                                column.height() * 0.52F / options.scale);
@@ -110,7 +114,7 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
         if (options.shows_side_panels) {
             out.tabbed_panel = CutBottom(
                 remaining_area, (remaining_area.height() - caption_height - suggestion_height) *
-                                    kPhoneDockFraction);
+                                    (options.has_goal ? kPhoneGoalFraction : kPhoneDockFraction));
         }
     }
     out.caption = CutBottom(remaining_area, caption_height);
@@ -190,6 +194,11 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
         out.logs = size.x < size.y
                        ? CutBottom(remaining_area, remaining_area.height() * kPhoneLogsFraction)
                        : CutRight(remaining_area, size.x * logs_fraction);
+    }
+    if (options.has_goal && options.shows_side_panels) {
+        out.is_compact = size.x < size.y;
+        out.tabbed_panel =
+            CutBottom(out.logs, out.logs.height() * (out.is_compact ? 1 : kGoalFraction));
     }
     if (options.has_timeline_lanes) {
         // Below the logs, it takes nothing from the cluster. A class reads it from afar.

@@ -45,6 +45,7 @@ struct LayoutOptions {
     bool shows_side_panels = true;  // The logs and the tabbed panel.
     bool has_tall_dock = false;     // The tabbed panel gets all the height that the logs can spare.
     bool has_long_logs = false;     // The cluster yields some of its width to the logs.
+    bool has_goal = false;          // The tabbed panel has room for a table, also in Present mode.
     bool shows_caption = true;
     bool shows_suggestion = false;
     bool has_timeline_lanes = false;

@@ -73,7 +73,7 @@ bool Shows(const UiState& ui, ViewKind view) {
     if (view == ui.settings.stage_view) return true;
     if (ui.bare_layout) return ui.side_panels_open && view == ui.settings.dock_view;
     if (view == UpperSideView(ui) && ui.layout.logs.height() > 0) return true;
-    return view == DockView(ui) && ui.layout.tabbed_panel.height() > 0;
+    return view == DockView(ui) && !ui.shows_goal && ui.layout.tabbed_panel.height() > 0;
 }
 
 namespace {
@@ -82,6 +82,7 @@ namespace {
 void Ask(UiState& ui, std::uint64_t event) {
     ui.why_event_id = event;
     ui.why_not_goal.reset();  // That card would cover the answer.
+    ui.shows_goal = false;
     if (!Shows(ui, ViewById("server")) && !Shows(ui, ViewById("events"))) {
         ui.settings.dock_view = ViewById("server");
     }

@@ -177,6 +177,8 @@ struct UiState {
     PictureInput picture{};
     std::optional<std::uint64_t> why_event_id{};    // The event that the "why?" card explains.
     std::optional<raft::sim::Goal> why_not_goal{};  // Its card replaces the tabbed panel.
+    // A challenge's goal has the tabbed panel. It is not a `ViewKind`, since other runs lack it.
+    bool shows_goal = false;
     // The user can clear this, to ask a class. Only an export then gives up the caption's room.
     bool caption_open = true;
     bool show_disks = false;          // Draw each server's disk and memory beside it.

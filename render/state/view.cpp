@@ -184,6 +184,7 @@ MsgId ReturnLabel(const View& view) {
     if (kind == RunKind::kOtherFreeRun) return _("Back to your run");
     if (kind == RunKind::kCounterexample) return _("Back to the counterexample");
     if (kind == RunKind::kExercise) return _("Back to the exercise");
+    if (kind == RunKind::kChallenge) return _("Back to the challenge");
     if (HasLessonLayout(kind)) return _("Back to the lesson");
     const bool is_slide =
         kind == RunKind::kLecture || (narration.has_left_page() && !narration.slide.title.empty());

@@ -36,6 +36,8 @@ void Document::Reset(LoadedScript script, bool same_id) {
     history_ = raft::sim::History(copied_ ? copied_->cluster : raft::sim::Cluster(), limits_);
     copied_start_ = copied_ ? start() : nullptr;
     runner_ = raft::sim::ScriptRunner(script_.script);
+    judge_.reset();
+    if (script_.challenge != nullptr) judge_.emplace(script_.challenge);
     ClearEventsAndUndo();
     modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
@@ -334,7 +336,7 @@ void Document::OnCommand(const Command& command) {
 }
 
 void Document::ReleaseScriptTimers(bool after_action) {
-    if (user_controls_timers_ || !cluster().has_held_timers()) return;
+    if (user_controls_timers_ || judge_ || !cluster().has_held_timers()) return;
     const Command release = raft::sim::ReleaseTimers{};
     const auto branch = runner_.BranchAtScript(history_);
     const auto status =

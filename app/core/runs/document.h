@@ -14,6 +14,7 @@
 #include "app/core/runs/event_feed.h"
 #include "app/core/runs/undo_stack.h"
 #include "app/core/scripts/scenarios.h"
+#include "raft/course/challenges/challenge_judge.h"
 #include "raft/explain/captions/playback.h"
 #include "raft/explain/events/event_rank.h"
 #include "raft/sim/history/script_runner.h"
@@ -135,7 +136,8 @@ class Document {
     // Updates the notice, the last command and `modified()` after the user's `command` succeeded.
     void OnCommand(const raft::sim::Command& command);
     // Call when the user takes over the cluster. Releases the timers that the script holds, unless
-    // the user has held or released any. With `after_action`, undoing that action holds them again.
+    // the user has held or released any, or it is a challenge. With `after_action`, undoing that
+    // action holds them again.
     void ReleaseScriptTimers(bool after_action);
     // Like `OnCommand`, for a command that created a new cluster: it becomes the whole script.
     void OnNewCluster(const raft::sim::Command& command);
@@ -169,6 +171,12 @@ class Document {
     [[nodiscard]] const LoadedScript& script() const { return script_; }
     [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
+    // Set if the script has a challenge.
+    [[nodiscard]] std::optional<raft::course::ChallengeJudge>& judge() { return judge_; }
+    // Returns null if it has none. The result is valid until the next call.
+    [[nodiscard]] const raft::course::Standing* Standing() {
+        return judge_ ? &judge_->Judge(history_) : nullptr;
+    }
     [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
     [[nodiscard]] const UndoStack& undo_stack() const { return undo_stack_; }
     [[nodiscard]] EventFeed& feed() { return feed_; }
@@ -264,6 +272,7 @@ class Document {
     raft::sim::History history_{};
     raft::sim::ScriptRunner runner_{};
     std::optional<raft::sim::ScriptProblem> script_problem_{};
+    std::optional<raft::course::ChallengeJudge> judge_{};
     UndoStack undo_stack_{};
     EventFeed feed_{};
     raft::sim::Event focus_event_{};  // A copy, because other lookups evict what `Find` returns.

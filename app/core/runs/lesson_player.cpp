@@ -26,7 +26,8 @@ Activity LessonPlayer::activity() const {
 }
 
 void LessonPlayer::Reset() {
-    lesson_runner_ = narrates_ ? raft::course::LessonRunner(document_.script().script)
+    const bool has_pages = narrates_ && !document_.judge();
+    lesson_runner_ = has_pages ? raft::course::LessonRunner(document_.script().script)
                                : raft::course::LessonRunner();
 }
 
@@ -107,7 +108,7 @@ void LessonPlayer::StepForward(raft::sim::StepSize size) {
     if (lesson_runner_.active()) {
         // Outside a task, time passes only between pages.
         if (!lesson_runner_.waits_for_action()) return NextPage();
-        lesson_runner_.SetRunning(false);
+        lesson_runner_.Pause();
     }
     document_.StepForward(size, MoveOfTask());
 }
@@ -328,6 +329,8 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
 // ---- Commands ----
 
 raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const {
+    if (const auto& judge = document_.judge())
+        return judge->WhyRefused(command, document_.history());
     if (!ProtectsPages() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
     if (activity() != Activity::kInTask) {
         if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
@@ -344,6 +347,12 @@ raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const 
 }
 
 raft::sim::Status LessonPlayer::Do(const Command& command) {
+    // A link and `drive` may act on any page of a lesson, but a challenge's rules bind them too.
+    if (const auto reason = document_.judge() ? RejectionReason(command) : raft::LocalizedText();
+        !reason.empty()) {
+        document_.ReportError(reason);
+        return raft::sim::Refused(reason);
+    }
     if (command.Is<raft::sim::MakeCluster>()) {
         if (auto status = document_.history().Do(command); !status.ok()) {
             document_.ReportError(status.error());

@@ -120,7 +120,7 @@ class LessonPlayer {
 
     // ---- Commands ----
 
-    // Returns why the lesson forbids `command` on this page, or empty if it is allowed.
+    // Returns why the challenge or the lesson's page forbids `command`, or empty if it is allowed.
     [[nodiscard]] raft::LocalizedText RejectionReason(const raft::sim::Command& command) const;
     // Executes `command` at once. An error also becomes the notice.
     raft::sim::Status Do(const raft::sim::Command& command);

@@ -164,6 +164,8 @@ std::string SavedRunText(const Run& run, SavedPosition position) {
     const Document& document = (copy ? *copy : run).document();
     std::string text = std::string(raft::sim::kFormatLine) + "\n";
     text.append(raft::course::kOpensCompleteLine).append("\n");
+    if (const auto& challenge = run.script().challenge; challenge && !challenge->link.empty())
+        text += "# " + std::string(raft::course::kAttemptField) + " " + challenge->link + "\n";
     if (run.script().use_student_names) text.append("# names: class\n");
     for (const std::string& line : document.Standalone(
              position == SavedPosition::kCursor ? ScriptForTree(document.history())

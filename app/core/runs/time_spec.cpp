@@ -195,6 +195,10 @@ std::size_t SettingsLineCount(Run& run) {
 }
 
 render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language) {
+    // A saved attempt has no such settings of its own.
+    if (const auto& challenge = run.script().challenge)
+        return render::views::FigureSettingsOf(challenge->start, language,
+                                               challenge->start.lines.size());
     auto settings =
         render::views::FigureSettingsOf(run.script().script, language, SettingsLineCount(run));
     if (run.lesson().has_left_page()) {

@@ -11,6 +11,8 @@
 
 #include "app/core/scripts/assets.h"
 #include "app/core/scripts/input_files.h"
+#include "app/core/scripts/link.h"
+#include "app/core/scripts/packed_text.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "raft/course/lessons/lesson_excerpt.h"
@@ -167,6 +169,32 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
     return raft::FormatText(_("The {n} commands before it are valid."), {{"n", command_count}});
 }
 
+// Returns null unless `script`, which was parsed from `text`, is a challenge.
+std::shared_ptr<const raft::course::Challenge> ChallengeIn(const raft::sim::Script& script,
+                                                           const std::string& source,
+                                                           std::string_view text) {
+    auto challenge = raft::course::ReadChallenge(script);
+    if (!challenge) return nullptr;
+    challenge->taught_in_lesson = ReadScenario("", text).taught_in_lesson;
+    if (FindScenario(source) == text) {
+        challenge->link = FormatLink({.scenario_id = source});
+    } else if (text.size() <= kPackedTextMax) {
+        challenge->link = FormatLink({.embedded_script = std::string(text)});
+    }
+    return std::make_shared<const raft::course::Challenge>(std::move(*challenge));
+}
+
+// Returns null unless `link_text` leads to a challenge. The run is complete without one.
+std::shared_ptr<const raft::course::Challenge> ChallengeAt(const std::string& link_text) {
+    const auto link = ParseLink(link_text);
+    if (!link.ok()) return nullptr;
+    const std::string& id = link.value().scenario_id;
+    const std::string_view text = FindScenario(id).value_or(link.value().embedded_script);
+    const auto parsed = raft::sim::ParseScript(text);
+    const auto* const script = std::get_if<raft::sim::Script>(&parsed);
+    return script != nullptr ? ChallengeIn(*script, id, text) : nullptr;
+}
+
 }  // namespace
 
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
@@ -179,7 +207,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
     const RunKind kind = IsSavedRun(text)
                              ? RunKind::kOtherFreeRun
                              : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
-    return LoadedScript{.path_or_id = source,
+    LoadedScript loaded{.path_or_id = source,
                         .title = metadata.title,
                         .kind = kind,
                         .use_student_names = metadata.use_student_names,
@@ -194,6 +222,15 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
                         .next_lesson_teaser = metadata.next_lesson_teaser,
                         .script = std::get<raft::sim::Script>(std::move(parsed)),
                         .source_text = std::string(text)};
+    loaded.challenge = ChallengeIn(loaded.script, source, text);
+    if (loaded.challenge != nullptr) {
+        loaded.kind = RunKind::kChallenge;
+        loaded.script = loaded.challenge->start;
+        loaded.opens_complete = true;
+    } else if (!metadata.attempted_challenge_link.empty()) {
+        loaded.challenge = ChallengeAt(metadata.attempted_challenge_link);
+    }
+    return loaded;
 }
 
 std::string_view WholeLines(std::string_view text) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,7 @@
 
 #include "app/os/result.h"
 #include "raft/course/catalog/scenario.h"
+#include "raft/course/challenges/challenge.h"
 #include "raft/sim/script/script.h"
 
 namespace app::core {
@@ -52,7 +54,9 @@ struct LoadedScript {
     raft::LocalizedText coding_advice{};
     std::string taught_in_lesson{};
     raft::LocalizedText next_lesson_teaser{};
-    raft::sim::Script script{};
+    raft::sim::Script script{};  // Of a challenge, only the start.
+    // Set for a challenge, and for a saved attempt at one.
+    std::shared_ptr<const raft::course::Challenge> challenge{};
     std::string source_text{};  // Empty for a sandbox, an autosave and a part of a damaged script.
     std::string file_path{};    // Absolute; empty unless it was read from a regular file.
     std::optional<std::uint64_t> seed{};  // If set, `OverrideSeed` has replaced that of the text.

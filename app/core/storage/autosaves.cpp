@@ -266,6 +266,7 @@ OpenedScript OpenAutosave(const Autosave& autosave, const std::string& path) {
             title.empty() ? SandboxScript() : OtherFreeRun(SandboxScript(), title);
         resumed.script = std::move(script->script);
         resumed.use_student_names = script->use_student_names;
+        resumed.challenge = script->challenge;
         resumed.is_resumed = true;
         *script = std::move(resumed);
     }

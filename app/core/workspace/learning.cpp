@@ -42,6 +42,17 @@ std::string NameOfLesson(const LoadedScript& lesson) {
     return title.empty() ? NameByText(lesson) : "title " + title;
 }
 
+// Opening someone else's solution does not count.
+void NoteSolvedChallenge(Run& run, raft::course::StudentProgress& progress) {
+    const raft::course::Standing* const standing = run.document().Standing();
+    if (standing == nullptr || standing->state != raft::course::Standing::State::kSolved ||
+        !run.document().has_actions())
+        return;
+    const std::string_view link = run.script().challenge->link;
+    if (link.empty() || link.starts_with(kStoryPrefix)) return;
+    if (progress.completed_ids.emplace(link.substr(1)).second) progress.Tick();
+}
+
 }  // namespace
 
 raft::course::StudentProgress::Place PlaceIn(const LoadedScript& lesson,
@@ -66,9 +77,10 @@ void ImportProgress(const std::string& path, Workspace& workspace, views::UiStat
 }
 
 void NoteProgress(const Workspace& workspace, views::UiState& ui) {
-    const Run& run = workspace.saved_run();
+    Run& run = workspace.saved_run();
     if (!run.jobs().done()) return;
     raft::course::StudentProgress& progress = ui.progress;
+    NoteSolvedChallenge(run, progress);
     const LoadedScript& script = run.script();
     const std::string& id = script.path_or_id;
     const raft::course::LessonRunner& lesson_runner = run.lesson().lesson_runner();

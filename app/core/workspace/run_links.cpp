@@ -26,11 +26,13 @@ using raft::sim::Position;
 
 // ---- Following a link ----
 
-Result<LoadedScript> ScriptFromLink(std::string_view text) {
+Result<LoadedScript> ScriptFromLink(std::string_view text, const LoadedScript* script_at_url) {
     const auto parsed_link = ParseLink(text);
     if (!parsed_link.ok()) return Error{parsed_link.error()};
     const Link& link = parsed_link.value();
-    auto script = ScriptOf(link);
+    auto script = !link.script_url.empty() && script_at_url != nullptr
+                      ? Result<LoadedScript>(*script_at_url)
+                      : ScriptOf(link);
     if (!script.ok() || !link.HasTargetPosition()) return script;
     auto reopened = WorkspaceAt(link, script.value());
     if (!reopened.ok()) return Error{reopened.error()};
@@ -187,7 +189,7 @@ static void PauseAtTarget(Run& run, bool after_actions) {
 // Queues the jobs that follow once the link's page has been reached or left.
 static void FollowFromPage(Run& run, const Link& link) {
     JobQueue& jobs = run.jobs();
-    if (link.after_action_count && link.page == 0)
+    if ((link.after_action_count && link.page == 0) || run.script().kind == RunKind::kChallenge)
         jobs.Append([&run] { return run.document().FinishScriptSlice(); });
     if (link.after_action_count) {
         jobs.AppendAction(
@@ -369,6 +371,22 @@ std::optional<Link> LinkFrom(const Run& run, Link link, const LoadedScript& scri
     return std::nullopt;
 }
 
+// Returns the link to the challenge of `run`, with everything that has happened since its start.
+// The actions are spelled out, so that they can be replayed on another copy of the challenge.
+std::optional<Link> LinkToAttempt(Run& run) {
+    const auto& judge = run.document().judge();
+    const auto start = judge ? judge->StartIn(run.history()) : std::nullopt;
+    if (!start) return std::nullopt;
+    const LoadedScript& script = run.script();
+    auto link = script.kind == RunKind::kChallenge && IsAddress(script.path_or_id)
+                    ? Result<Link>(Link{.script_url = script.path_or_id})
+                    : ParseLink(script.challenge->link);
+    if (!link.ok()) return std::nullopt;
+    link.value().actions =
+        LinkActionsFrom(ScriptTo(run.history(), run.history().cursor(), {}, *start), {});
+    return link.value();
+}
+
 }  // namespace
 
 Result<Link> LinkToCurrentState(Run& run) {
@@ -381,6 +399,7 @@ Result<Link> LinkToCurrentState(Run& run) {
     const raft::MsgId too_many_events =
         _("this run has too many events for a link; save it as a script instead");
     if (run.cluster().last_event() > kEventsMax) return Error{too_many_events};
+    if (const auto attempt = LinkToAttempt(run)) return *attempt;
     Link link;
     const std::string& source = run.script().path_or_id;
     LoadedScript script = SandboxScript();

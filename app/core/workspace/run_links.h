@@ -20,8 +20,9 @@ namespace app::core {
 [[nodiscard]] Result<Link> LinkToCurrentState(Run& run);
 
 // For the CLI: returns the link's script or, if the link names a point in the run, a script that
-// replays the run up to that point.
-[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
+// replays the run up to that point. Nothing is downloaded: "src=" stands for `script_at_url`.
+[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link,
+                                                  const LoadedScript* script_at_url = nullptr);
 // Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
 [[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
                                                      const std::string& base);

@@ -149,7 +149,7 @@ struct Workspace::IntentHandler {
         document.Play();
     }
     void operator()(views::Pause /*intent*/) const {
-        narrating() ? lesson.lesson_runner().SetRunning(false) : document.Pause();
+        narrating() ? lesson.lesson_runner().Pause() : document.Pause();
     }
     void operator()(const views::SetSpeed& set) const { document.SetSpeed(set.speed); }
     void operator()(const views::StepForward& step) const {
@@ -175,6 +175,21 @@ struct Workspace::IntentHandler {
     }
     void operator()(const views::GoToEvent& seek) const {
         (*this)(Command(GoTo{.kind = GoTo::Kind::kEvent, .event = seek.event_id}));
+    }
+
+    void operator()(views::GoBackToMistake /*intent*/) const {
+        const raft::course::Standing* const standing = document.Standing();
+        if (standing == nullptr || standing->state != raft::course::Standing::State::kLost) return;
+        const auto mistake = document.judge()->FindMistake(run.history());
+        const raft::sim::Position start = *document.judge()->StartIn(run.history());
+        lesson.DiscardUndoneFuture();
+        document.StopAt({run.history().branch(), mistake ? mistake->position : start});
+        // On the same branch, Play would repeat the mistake.
+        if (!lesson.Do(raft::sim::MakeBranch{run.history().UnusedBranchName()}).ok() || !mistake)
+            return;
+        document.SetNotice(
+            {raft::FormatText(_("Undone: {step}"),
+                              {{"step", raft::explain::DescribeAction(mistake->command).text}})});
     }
 
     // ---- Opening ----

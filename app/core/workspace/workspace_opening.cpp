@@ -236,10 +236,12 @@ void Workspace::Resize(std::uint32_t voter_count) {
 void Workspace::Restart() {
     const Run& old = script_run();
     LoadedScript script = old.script();
+    if (script.challenge != nullptr && script.kind != RunKind::kChallenge)
+        script = LoadScript(script.challenge->link).value();
     if (IsNewCluster(script)) script = NewClusterLike(old, {old.cluster().initial_membership()});
+    const bool plays = old.document().playback().playing() && script.challenge == nullptr;
     OpenRun next = NewRun(std::move(script));
-    old.document().playback().playing() ? next.run->document().Play()
-                                        : next.run->document().Pause();
+    plays ? next.run->document().Play() : next.run->document().Pause();
     Load(std::move(next), Placement::kInPlace);
 }
 

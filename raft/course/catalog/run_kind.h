@@ -13,6 +13,7 @@ enum class RunKind : std::uint8_t {
     kCourseLesson,    // A numbered lesson.
     kOtherLesson,     // A lesson outside the course's sequence, such as a teacher's.
     kExercise,        // One question or task.
+    kChallenge,       // A script with goals. A saved attempt at one is a free run.
     kCounterexample,  // The steps that the model checker has found.
     kInset,           // The cluster on the start page.
 };

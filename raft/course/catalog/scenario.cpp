@@ -35,6 +35,7 @@ void AppendContinuation(std::string& description, std::string_view line) {
 std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     if (!scenario.source_url.empty()) return {'T', 0};
     if (scenario.IsBuiltInLecture()) return {'L', 0};
+    if (scenario.challenge_number > 0) return {kChallengeTopicLetter, scenario.challenge_number};
     if (scenario.topic_and_misconception_codes.empty()) return {' ', 0};
     const std::string& main_key = scenario.topic_and_misconception_codes.front();
     if (const auto bug = sim::BugNamed(main_key)) return {'G', static_cast<int>(*bug)};
@@ -58,6 +59,10 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.opens_complete = *open == "complete";
     } else if (const auto lesson = AfterWord("lesson:", comment)) {
         scenario.lesson_number = *lesson;
+    } else if (const auto challenge = AfterWord("challenge:", comment)) {
+        scenario.challenge_number = sim::ParseExactNumber<int>(*challenge).value_or(0);
+    } else if (const auto link = AfterWord(kAttemptField, comment)) {
+        scenario.attempted_challenge_link = *link;
     } else if (const auto exercise = AfterWord("exercise:", comment)) {
         scenario.is_exercise = *exercise == "yes";
     } else if (const auto example = AfterWord("example:", comment)) {
@@ -204,6 +209,7 @@ std::vector<Topic> TopicsOf(const std::vector<Scenario>& scenarios) {
                                  {'F', _("Linearizable reads and leases")},
                                  {'G', _("Common implementation bugs")},
                                  {'T', _("Reported problems, by symptom")},
+                                 {kChallengeTopicLetter, _("Challenges")},
                                  {'L', _("Lectures")}};
     for (Topic& topic : topics) {
         for (std::size_t i = 0; i < scenarios.size(); ++i) {

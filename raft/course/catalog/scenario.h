@@ -14,7 +14,9 @@
 //     # exercise: yes            (only in a generated exercise)
 //     # topic: election          (lessons only: the topic under which the course lists it)
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
-//     # taught-in: 8             (exercises only: the lesson that teaches their rule)
+//     # taught-in: 8             (an exercise or a challenge: the lesson that teaches its rule)
+//     # challenge: 3             (built-in challenges only: the number in their list)
+//     # attempt-at: #ID          (a saved run: the link to the challenge in which it was made)
 //     # core: yes                (only if it is on the core path)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
 //     # in-code: The rule's formula, or a trap in implementing it (also in-code-zh).
@@ -63,6 +65,8 @@ struct Scenario {
     std::string dock_view_id{};      // The view to open in the dock; empty for no change.
     bool opens_complete = false;     // "open: complete".
     std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
+    int challenge_number = 0;        // From 1; 0 if it is not a built-in challenge.
+    std::string attempted_challenge_link{};
     bool is_exercise = false;
     bool is_example = false;         // Its slides are a tool's output, not a lecture.
     std::string topic_id{};          // The id of a lesson's topic: "election".
@@ -70,7 +74,7 @@ struct Scenario {
     bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
     LocalizedText takeaway{};        // The rule that a lesson teaches.
     LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
-    std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
+    std::string taught_in_lesson{};  // The number of the lesson on its rule.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.
     std::string_view script_text{};      // The whole script. Not owned.
@@ -100,6 +104,9 @@ struct PageOfLesson {
 // The header line that sets `Scenario::opens_complete`.
 constexpr std::string_view kOpensCompleteLine = "# open: complete";
 
+// How the header line that sets `Scenario::attempted_challenge_link` begins, after its "# ".
+constexpr std::string_view kAttemptField = "attempt-at:";
+
 // The lesson that follows the course, in which the student chooses the rules.
 constexpr std::string_view kFinalLessonId = "your-raft";
 
@@ -116,6 +123,7 @@ struct Topic {
     MsgId title{};
     std::vector<std::size_t> scenario_indexes{};  // Indexes into the list passed to `TopicsOf`.
 };
+constexpr char kChallengeTopicLetter = 'H';
 // Groups the scenarios that are not lessons by their first topic key, in teaching order. Those
 // with a source are grouped under 'T', and those named "lecture-..." under 'L'.
 [[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& scenarios);

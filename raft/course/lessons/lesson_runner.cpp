@@ -22,11 +22,6 @@ namespace raft::course {
 
 namespace {
 
-// Returns whether `command` is one of those that a task must allow before the student may give it.
-bool ChangesRun(const sim::Command& command) {
-    return sim::KindOf(command) <= sim::CommandKind::kSilentAction;
-}
-
 void MarkOpenQuestion(Narration& narration, bool text_is_question) {
     const bool is_text_page =
         narration.state == Narration::State::kWaiting && narration.feedback.empty();
@@ -121,9 +116,8 @@ void LessonRunner::ReadTask(std::size_t line, Page& page) const {
         if (const auto* const button = command.As<sim::OptionButton>())
             page.option_buttons.push_back(*button);
         page.solution.push_back(command);
-        const std::string keyword = CommandSpecOf(Unscheduled(command)).keyword;
-        if (ChangesRun(command) && std::ranges::count(page.allowed_keywords, keyword) == 0)
-            page.allowed_keywords.push_back(keyword);
+        const std::string keyword = ForbiddenKeywordOf(command, page.allowed_keywords);
+        if (!keyword.empty()) page.allowed_keywords.push_back(keyword);
     }
 }
 
@@ -387,11 +381,8 @@ void LessonRunner::Wait(const sim::History& history) {
     const Page& page = current_page();
     state_ = Waiting{};
     if (page.kind != Page::Kind::kTask || page.is_finished) return;
-    const sim::EventId since = history.cluster().last_event();
-    OpenTask task{.goal_watch = {page.goal, since}, .is_running = page.opens_playing};
-    for (const sim::TaskFailure& failure : page.failures)
-        task.failure_watches.emplace_back(failure.condition, since);
-    state_ = std::move(task);
+    state_ = OpenTask{.watch = {page.goal, page.failures, history.cluster().last_event()},
+                      .is_running = page.opens_playing && paused_page_index_ != page_index_};
 }
 
 std::size_t LessonRunner::ShownPageIndex() const {
@@ -1357,7 +1348,7 @@ void LessonRunner::AfterAct(Run run) {
     if (!GoesThrough(run.history, run.history.cursor(), current_page().cursor)) {
         return RestorePage(run, current_page());
     }
-    task->is_running = true;
+    task->is_running = paused_page_index_ != page_index_;
     CheckTask(run.history);
     if (Is<OpenTask>()) ForecastTask(run.history);
 }
@@ -1366,7 +1357,7 @@ void LessonRunner::ForecastTask(const sim::History& history) {
     constexpr sim::EventId kEventsMax = 20'000;  // A few milliseconds of work.
     OpenTask& task = *As<OpenTask>();
     sim::Cluster future_cluster = history.cluster();
-    sim::ConditionWatch watch = task.goal_watch;
+    sim::ConditionWatch watch = task.watch.goal_watch();
     const Micros horizon = history.now() + 2 * sim::StableLeaderDuration(future_cluster);
     task.time_until_solved.reset();
     task.setting_feedback = {};
@@ -1385,23 +1376,23 @@ void LessonRunner::ForecastTask(const sim::History& history) {
 }
 
 void LessonRunner::ObserveEvents(const sim::History& history) {
-    auto* const task = As<OpenTask>();
-    if (task == nullptr) return;
-    static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
-    for (sim::ConditionWatch& watch : task->failure_watches)
-        static_cast<void>(watch.Holds(history.cluster().simulation()));
+    if (auto* const task = As<OpenTask>()) task->watch.Check(history.cluster().simulation());
 }
 
 LocalizedText LessonRunner::WhyTaskForbids(const sim::Command& command) const {
-    const sim::Command& action = Unscheduled(command);
-    const std::vector<std::string>& allowed = current_page().allowed_keywords;
-    const std::string keyword = CommandSpecOf(action).keyword;
-    if (!ChangesRun(action) || std::ranges::count(allowed, keyword) > 0) return {};
+    const std::string keyword = ForbiddenKeywordOf(command, current_page().allowed_keywords);
+    if (keyword.empty()) return {};
     return FormatText(_("This task must be solved without “{word}”."), {{"word", keyword}});
 }
 
 void LessonRunner::SetRunning(bool running) {
     if (auto* const task = As<OpenTask>()) task->is_running = running;
+    if (running) paused_page_index_.reset();
+}
+
+void LessonRunner::Pause() {
+    SetRunning(false);
+    if (Is<OpenTask>()) paused_page_index_ = page_index_;
 }
 
 void LessonRunner::Step(Run run) {
@@ -1412,14 +1403,13 @@ void LessonRunner::Step(Run run) {
 }
 
 void LessonRunner::CheckTask(const sim::History& history) {
-    OpenTask& task = *As<OpenTask>();
-    Page& page = current_page();
-    for (std::size_t i = 0; i < page.failures.size(); ++i) {
-        if (!task.failure_watches[i].Holds(history.cluster().simulation())) continue;
-        state_ = Feedback{page.failures[i].feedback};
+    const TaskWatch::Outcome outcome = As<OpenTask>()->watch.Check(history.cluster().simulation());
+    if (outcome.failure_feedback != nullptr) {
+        state_ = Feedback{*outcome.failure_feedback};
         return NoteAttempt(false);
     }
-    if (!task.goal_watch.Holds(history.cluster().simulation())) return;
+    if (!outcome.is_reached) return;
+    Page& page = current_page();
     KeepTaskAttempt(history);
     page.solved_cursor = history.cursor();
     page.is_finished = true;

@@ -19,11 +19,11 @@
 #include "raft/course/catalog/saved_answer.h"
 #include "raft/course/lessons/animation_pace.h"
 #include "raft/course/lessons/narration.h"
+#include "raft/course/lessons/task_rules.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
-#include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/types/command.h"
 
@@ -168,6 +168,8 @@ class LessonRunner {
     void ObserveEvents(const sim::History& history);
     // Runs or pauses the simulation during a task.
     void SetRunning(bool running);
+    // Stops the clock for the student. Unlike after `SetRunning(false)`, no action starts it again.
+    void Pause();
     // Simulates one event during a task.
     void Step(Run run);
 
@@ -294,8 +296,7 @@ class LessonRunner {
 
     // The student is working on the page's task.
     struct OpenTask {
-        sim::ConditionWatch goal_watch;
-        std::vector<sim::ConditionWatch> failure_watches{};  // Indexed as `Page::failures`.
+        TaskWatch watch;
         bool is_running = false;
         // Set if the task will be completed without another action: the simulated time until then.
         std::optional<Micros> time_until_solved{};
@@ -446,6 +447,7 @@ class LessonRunner {
     bool returns_on_arrival_ = false;  // The value of `has_returned_` for the next page.
     std::vector<Page> pages_{};
     std::size_t page_index_ = 0;
+    std::optional<std::size_t> paused_page_index_{};  // Of the task that the student has paused.
     // Real time of a task that is left over after rounding to simulated microseconds.
     Micros real_time_remainder_ = 0;
     std::uint32_t truncation_count_ = 0;  // The branch's `overwrite_count` at the last `BeforeAct`.

@@ -326,6 +326,8 @@ class Server {
     [[nodiscard]] const std::vector<DeferredMessage>& deferred_messages() const {
         return deferred_messages_;
     }
+    // Whether it may have messages that are not yet in the network; see `PostponedMessage`.
+    [[nodiscard]] bool postpones_sending() const { return postponed_messages_.has_value(); }
     [[nodiscard]] const std::vector<UnansweredRequest>& pending_requests() const {
         return pending_requests_;
     }

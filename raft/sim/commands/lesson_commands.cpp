@@ -323,6 +323,26 @@ Status Task::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
 }
 
+// ---- goal ----
+
+static Arguments ChallengeGoalArguments(ChallengeGoal& goal) {
+    return {Required(goal.text, kLocalizedArg), Required("until", goal.condition, kConditionArg),
+            Optional("allows", goal.allowed_keywords, kWordListArg)};
+}
+
+constexpr CommandSpec kChallengeGoalCommand{
+    .keyword = "goal",
+    .category = CommandCategory::kTeaching,
+    .description = _("Makes the script a challenge, and adds a goal for the student to reach."),
+    .example = "goal \"Leave S2 behind.\" until log S1 [1] and log S2 [] allows timeout put crash",
+    .details =
+        _("The lines before the first goal are the start. Only goal, hint, fail and done may "
+          "follow.\nThe goals are met in order. Their log conditions are drawn as a table, and "
+          "must last for 1s.\nallows applies to the whole challenge. Its default is timeout put "
+          "crash restart isolate\npartition cut heal drop delay. See run for CONDITION."),
+    .forms = {Form<ChallengeGoalArguments>()},
+};
+
 // ---- act ----
 
 constexpr CommandSpec kActCommand{
@@ -341,7 +361,7 @@ constexpr CommandSpec kActCommand{
 constexpr CommandSpec kHintCommand{
     .keyword = "hint",
     .category = CommandCategory::kTeaching,
-    .description = _("Adds a hint to the preceding task, shown on request."),
+    .description = _("Adds a hint to the preceding task or goal, shown on request."),
     .example = "hint \"Whose time runs out first?\"",
     .forms = {Form<TextArgument<Hint>>()},
 };
@@ -356,7 +376,7 @@ static Arguments FailArguments(TaskFailure& failure) {
 constexpr CommandSpec kFailCommand{
     .keyword = "fail",
     .category = CommandCategory::kTeaching,
-    .description = _("Ends an attempt at the preceding task when a condition holds, and says why."),
+    .description = _("Ends an attempt at a task or goal when a condition holds, and says why."),
     .example = "fail S4 voted S1 says \"S4 has spent its vote.\"",
     .forms = {Form<FailArguments>()},
 };
@@ -398,7 +418,7 @@ constexpr CommandSpec kDoneCommand{
     .keyword = "done",
     .category = CommandCategory::kTeaching,
     .effect = CommandEffect::kNarration,
-    .description = _("Ends a task or be block. The task's condition must hold here."),
+    .description = _("Ends a task, goal or be block. A task's condition must hold here."),
     .example = "done",
     .details = _("The text after \"says\" explains the solution, whether it was found or played."),
     .forms = {Form<DoneArguments>()},
@@ -445,10 +465,10 @@ constexpr CommandSpec kSceneCommand{
 // ---- Command table entries ----
 
 std::vector<CommandSpec> LessonCommandSpecs() {
-    return {kSayCommand,   kPauseHereCommand, kShowCommand,  kFocusCommand,      kLessonLinkCommand,
-            kAskCommand,   kChoiceCommand,    kActCommand,   kTaskCommand,       kHintCommand,
-            kFailCommand,  kOfferCommand,     kBeCommand,    kDoneCommand,       kRenderCommand,
-            kSceneCommand, kSlideCommand,     kPointCommand, kSpeakerNoteCommand};
+    return {kSayCommand,    kPauseHereCommand, kShowCommand,  kFocusCommand, kLessonLinkCommand,
+            kAskCommand,    kChoiceCommand,    kActCommand,   kTaskCommand,  kChallengeGoalCommand,
+            kHintCommand,   kFailCommand,      kOfferCommand, kBeCommand,    kDoneCommand,
+            kRenderCommand, kSceneCommand,     kSlideCommand, kPointCommand, kSpeakerNoteCommand};
 }
 
 }  // namespace raft::sim

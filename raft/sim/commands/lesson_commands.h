@@ -150,6 +150,17 @@ struct Task {
     bool operator==(const Task&) const = default;
 };
 
+// `goal "TEXT" until CONDITION [allows COMMAND ...]`: one goal of a challenge, which the lines
+// before the first goal set up. See raft/course/challenges/challenge.h.
+struct ChallengeGoal {
+    LocalizedText text{};
+    Condition condition{};
+    std::vector<std::string> allowed_keywords{};  // For the whole challenge; may be empty.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    bool operator==(const ChallengeGoal&) const = default;
+};
+
 // `act "TEXT"`: asks the student to perform the action on the next line. It emits
 // no event, since an instruction has no place in the record of a run.
 struct ActionPrompt {
@@ -159,7 +170,7 @@ struct ActionPrompt {
     bool operator==(const ActionPrompt&) const = default;
 };
 
-// `hint "TEXT"`: a hint for the current task, shown on request.
+// `hint "TEXT"`: a hint for the current task or goal, shown on request.
 struct Hint {
     LocalizedText text{};
 
@@ -167,8 +178,8 @@ struct Hint {
     bool operator==(const Hint&) const = default;
 };
 
-// `fail CONDITION says "TEXT"`: the current task is lost as soon as the condition holds, even if
-// its goal holds too.
+// `fail CONDITION says "TEXT"`: the current task or goal is lost as soon as the condition holds,
+// even if its own condition holds too.
 struct TaskFailure {
     Condition condition{};
     LocalizedText feedback{};
@@ -195,7 +206,7 @@ struct PlayAsServer {
     bool operator==(const PlayAsServer&) const = default;
 };
 
-// `done [says "TEXT"]`: ends a `task` or `be` block.
+// `done [says "TEXT"]`: ends a `task`, `goal` or `be` block.
 struct EndOfTask {
     LocalizedText feedback{};  // Shown when the goal is reached; may be empty.
 

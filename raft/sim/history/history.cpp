@@ -424,10 +424,7 @@ Status History::DoOne(const GoTo& command) {
 
 // ---- Replay from the nearest checkpoint ----
 
-namespace {
-
-// Simulates up to `to`. REQUIRES: no action lies in between.
-void Pass(Cluster& cluster, const Position& to) {
+void SimulateTo(Cluster& cluster, const Position& to) {
     if (cluster.position().step_count < to.step_count) cluster.RunUntil(to.at - 1);
     while (cluster.position().step_count < to.step_count) {
         const bool ends_mid_step =
@@ -437,8 +434,6 @@ void Pass(Cluster& cluster, const Position& to) {
     while (cluster.position().stage_count < to.stage_count) RAFT_CHECK(cluster.StepStage());
     if (cluster.now() < to.at) cluster.RunUntil(to.at);
 }
-
-}  // namespace
 
 // ---- Choosing the starting point ----
 
@@ -525,12 +520,12 @@ bool History::PassToNextAction(Replay& replay) const {
     const Position& to = action->position;
     if (from.step_count != to.step_count || from.stage_count != to.stage_count || from.at == to.at)
         return false;
-    Pass(replay.cluster, to);
+    SimulateTo(replay.cluster, to);
     return true;
 }
 
 void History::ReplayAction(Replay& replay, const HistoryAction& action) const {
-    Pass(replay.cluster, action.position);
+    SimulateTo(replay.cluster, action.position);
     RAFT_CHECK(replay.cluster.Do(action.command).ok());
     replay.action_count += 1;
     (void)replay.cluster.TakeFailure();
@@ -538,7 +533,7 @@ void History::ReplayAction(Replay& replay, const HistoryAction& action) const {
 
 void History::ReplayTo(Replay& replay, const Position& to) const {
     while (replay.action_count < to.action_count) ReplayAction(replay, *NextAction(replay));
-    Pass(replay.cluster, to);
+    SimulateTo(replay.cluster, to);
     (void)replay.cluster.TakeFailure();
     RAFT_CHECK(replay.position() == to);
 }
@@ -565,7 +560,7 @@ bool History::ReplayOneMove(Replay& replay) const {
             ReplayAction(replay, *action);
             return true;
         }
-        Pass(replay.cluster, bound);
+        SimulateTo(replay.cluster, bound);
         return false;
     }
     // The next action, or the end of the branch, can lie in the middle of a step.
@@ -573,7 +568,7 @@ bool History::ReplayOneMove(Replay& replay) const {
     const bool in_next_step =
         current_position.is_quiescent && bound.step_count == current_position.step_count + 1;
     if (!bound.is_quiescent && (in_this_step || in_next_step)) {
-        Pass(replay.cluster, bound);
+        SimulateTo(replay.cluster, bound);
     } else {
         replay.cluster.StepEvent();
     }

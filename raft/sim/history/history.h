@@ -124,6 +124,9 @@ constexpr std::uint64_t kWorkPerFrameMax = 500'000;
 // Whether `command` can be long-running: `run`, `step`, or `goto` with a time.
 [[nodiscard]] bool TakesTime(const Command& command);
 
+// Repeats the part of a run that leads from `cluster` to `to`. REQUIRES: no action lies in between.
+void SimulateTo(Cluster& cluster, const Position& to);
+
 // Holds the tree of branches, a cursor into it, and the cluster at that cursor.
 class History {
     struct Mark;
@@ -230,6 +233,7 @@ class History {
     [[nodiscard]] const std::vector<Branch>& branches() const { return branches_; }
     // Returns the unpruned branch with this name, if any.
     [[nodiscard]] std::optional<BranchId> Find(const std::string& name) const;
+    [[nodiscard]] std::string UnusedBranchName() const;
     // Returns where the bookmark named `text` is: on the current branch if that passes through it.
     [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
     // Returns the command that has set that bookmark, or one with only the name if there is none.
@@ -418,7 +422,6 @@ class History {
 
     // ---- Branches and bookmarks ----
     BranchId Fork(std::string name);  // Creates a branch at the cursor and switches to it.
-    [[nodiscard]] std::string UnusedBranchName() const;
     Status DoOne(const SwitchBranch& command);
     Status DoOne(const MakeBranch& command);
     Status DoOne(const RenameBranch& command);

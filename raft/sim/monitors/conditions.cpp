@@ -139,6 +139,32 @@ bool Idle(const Simulation& sim) {
     });
 }
 
+// Whether a majority has voted in the term of `voter`, and yet no candidate can win it. A candidate
+// asks only once, so in an idle cluster only a paused server can still vote.
+bool AreVotesSplit(const Simulation& sim, const Node& voter) {
+    const Term term = voter.current_term();
+    const auto vote_of = [&](NodeId id) -> std::optional<NodeId> {
+        if (!sim.servers.Has(id) || sim.servers[id].node().current_term() != term) return {};
+        return sim.servers[id].node().voted_for();
+    };
+    const auto has_voted = [&](NodeId id) { return vote_of(id).has_value(); };
+    const auto may_win = [&](const Server& candidate) {
+        return MajorityAgrees(voter.configuration(), [&](NodeId id) {
+            if (has_voted(id) || !sim.servers.Has(id)) return vote_of(id) == candidate.id();
+            // A server in a later term has forgotten its vote.
+            return sim.servers[id].paused() || sim.servers[id].node().current_term() > term;
+        });
+    };
+    return MajorityAgrees(voter.configuration(), has_voted) &&
+           std::none_of(sim.servers.begin(), sim.servers.end(), may_win);
+}
+
+bool HasSplitVote(const Simulation& sim) {
+    return Idle(sim) && std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& one) {
+               return AreVotesSplit(sim, one.node());
+           });
+}
+
 bool CommittedEverywhere(const Simulation& sim, Index index) {
     // The latest configuration is the leader's; without a leader, that of the most up-to-date log.
     const Server* latest_server = nullptr;
@@ -233,6 +259,8 @@ bool PredicateHolds(const Simulation& sim, const Predicate& predicate) {
                 return CommittedEverywhere(sim, predicate.operand);
             case Predicate::Kind::kIdle:
                 return Idle(sim);
+            case Predicate::Kind::kSplitVote:
+                return HasSplitVote(sim);
             case Predicate::Kind::kSent:
             case Predicate::Kind::kDelivered:
             case Predicate::Kind::kViolation:
@@ -421,6 +449,9 @@ LocalizedText DescribeActual(const Simulation& sim, const Predicate& predicate) 
         case Predicate::Kind::kWaiting:
             return predicate.negated ? _("a client is waiting")
                                      : _("no client has been waiting that long");
+        case Predicate::Kind::kSplitVote:
+            return predicate.negated ? _("an election has ended in a split vote")
+                                     : _("no current election has ended in a split vote");
         case Predicate::Kind::kIdle:
             return FormatText(sim.network.size() == 1 ? _("1 message is in flight")
                                                       : _("{count} messages are in flight"),

@@ -137,6 +137,7 @@ inline constexpr MsgId kConditionDetails = _(
     "running [at-least|at-most] N, idle (no message in flight), answered [\"put x 1\"] [by {S1 "
     "S2}]\n"
     "(a client's command was acknowledged; automatic session registration does not count),\n"
+    "split vote (the cluster is idle, and a majority has voted in a term that nobody can win),\n"
     "waiting TIME (a client has waited that long), sent TYPE [S1 [S2]], delivered TYPE "
     "[S1 [S2]],\nviolation [\"NAME\"]; not CONDITION; CONDITION and CONDITION. NAME is Election "
     "Safety, Leader\nAppend-Only, Log Matching, Leader Completeness, State Machine Safety, "

@@ -105,24 +105,64 @@ std::optional<LocalizedText> ValidateActionPrompt(const std::vector<Script::Line
     return _("act must be followed directly by the action that it asks for, such as crash S1");
 }
 
-// Returns true for an `ask`, `act`, `task` or `slide` with an empty text, and for a `say` that has
-// only translations.
+// Returns true for an `ask`, `act`, `task`, `goal` or `slide` with an empty text, and for a `say`
+// that has only translations.
 bool HasEmptyText(const Script::Line& line) {
     const auto* const say = line.command.As<Say>();
     const auto* const ask = line.command.As<Question>();
     const auto* const task = line.command.As<Task>();
+    const auto* const goal = line.command.As<ChallengeGoal>();
     const auto* const act = line.command.As<ActionPrompt>();
     const auto* const slide = line.command.As<SlideTitle>();
     return (act != nullptr && act->text.english().empty()) ||
            (say != nullptr && say->text.english().empty() && say->text != LocalizedText("")) ||
            (slide != nullptr && slide->text.english().empty()) ||
            (ask != nullptr && ask->text.english().empty()) ||
+           (goal != nullptr && goal->text.english().empty()) ||
            (task != nullptr && task->text.english().empty());
+}
+
+// Checks the words after `allows`. `earlier` has those of an earlier goal, if any has some.
+std::optional<LocalizedText> ValidateAllowedCommands(const ChallengeGoal& goal,
+                                                     std::vector<std::string>& earlier) {
+    for (const std::string& word : goal.allowed_keywords) {
+        if (FindCommand(word) == nullptr)
+            return FormatText(_("\"{word}\" after allows is not a command"), {{"word", word}});
+    }
+    if (earlier.empty()) earlier = goal.allowed_keywords;
+    if (goal.allowed_keywords.empty() || goal.allowed_keywords == earlier) return std::nullopt;
+    return _("allows applies to the whole challenge; write it on one goal only");
+}
+
+// Returns the first structural error in the `lines` of a challenge.
+std::optional<SyntaxError> ValidateChallenge(const std::vector<Script::Line>& lines) {
+    bool is_start = true;
+    std::vector<std::string> allowed_keywords;
+    for (const Script::Line& line : lines) {
+        const Command& command = line.command;
+        if (HasEmptyText(line)) return ErrorInLine(line, _("this text is empty"));
+        if (const auto* const goal = command.As<ChallengeGoal>()) {
+            if (const auto error = ValidateAllowedCommands(*goal, allowed_keywords))
+                return ErrorInLine(line, *error);
+            is_start = false;
+        } else if (command.Is<Hint, TaskFailure, EndOfTask>()) {
+            if (is_start) return ErrorInLine(line, _("this command must follow a goal"));
+        } else if (!is_start) {
+            return ErrorInLine(line, _("only goal, hint, fail and done may follow the first goal; "
+                                       "a challenge has no solution in it"));
+        } else if (command
+                       .Is<At, Question, Choice, Task, ActionPrompt, PlayAsServer, SlideTitle>()) {
+            return ErrorInLine(line, _("this command cannot be a part of a challenge"));
+        }
+    }
+    return std::nullopt;
 }
 
 // Returns the first structural error in `lines`, each of which is valid by itself.
 std::optional<SyntaxError> ValidateLesson(const Script& script,
                                           const std::vector<Script::Line>& lines) {
+    if (std::ranges::any_of(lines, &Command::Is<ChallengeGoal>, &Script::Line::command))
+        return ValidateChallenge(lines);
     const Script::Line* open_task = nullptr;  // The task that has not reached its `done`.
     bool has_title = false;
     for (std::size_t i = 0; i < lines.size(); ++i) {

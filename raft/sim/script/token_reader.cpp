@@ -1114,6 +1114,9 @@ Predicate ReadPredicate(TokenReader& reader) {
             reader.TakeWord("all") ? Predicate::kWholeLog : ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("idle")) {
         predicate.kind = Predicate::Kind::kIdle;
+    } else if (reader.TakeWord("split")) {
+        if (!reader.TakeWord("vote")) reader.FailExpected(_("vote", "a word to be typed"));
+        predicate.kind = Predicate::Kind::kSplitVote;
     } else if (reader.TakeWord("sent")) {
         predicate.kind = Predicate::Kind::kSent;
         ReadMessagePredicate(reader, predicate);

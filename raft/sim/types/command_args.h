@@ -53,8 +53,9 @@ struct Predicate {
         kLeaderFor,  // "leader for 1s": the latest leader has led at least that long.
         // "leaders 2": this many servers are up and consider themselves leader.
         kLeaders,
-        kRunning,  // "running 3": this many servers are up and not paused.
-        kWaiting,  // "waiting 300ms": some request has been pending at least that long.
+        kSplitVote,  // "split vote": a majority has voted in a term that nobody can win.
+        kRunning,    // "running 3": this many servers are up and not paused.
+        kWaiting,    // "waiting 300ms": some request has been pending at least that long.
     };
     enum class RoleWord : std::uint8_t {
         kFollower,

@@ -270,6 +270,8 @@ std::string PrintPredicate(const Predicate& predicate) {
             return predicate.operand == Predicate::kWholeLog ? "commit all" : "commit " + number;
         case Predicate::Kind::kIdle:
             return "idle";
+        case Predicate::Kind::kSplitVote:
+            return "split vote";
         case Predicate::Kind::kSent:
         case Predicate::Kind::kDelivered:
             break;

@@ -171,6 +171,7 @@ sim::Predicate ValueGenerator::AnyPredicate() {
     switch (predicate.kind) {
         case Predicate::Kind::kLeader:
         case Predicate::Kind::kIdle:
+        case Predicate::Kind::kSplitVote:
             break;
         case Predicate::Kind::kAnswered:
             if (Maybe()) predicate.property_name = "put x 7";

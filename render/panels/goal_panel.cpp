@@ -1,0 +1,255 @@
+// The Goal tab of a challenge: the goal's text and table, how the attempt stands, and the hints.
+#include <algorithm>
+#include <string>
+
+#include "raft/base/text.h"
+#include "raft/course/challenges/challenge_judge.h"
+#include "render/panels/panels.h"
+#include "render/picture/parts/log_row.h"
+#include "render/state/form.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::course::Challenge;
+using raft::course::GoalTable;
+using raft::course::Standing;
+using Terms = std::vector<raft::Term>;
+
+struct GoalState {
+    std::size_t goal_index = 0;
+    std::size_t hint_number = 0;  // Of the hint that is shown, from 1; 0 for none.
+};
+
+// ---- The table ----
+
+// Sizes in unscaled pixels.
+constexpr float kGoalNameWidth = 52;  // With the check mark.
+constexpr float kGoalHeaderHeight = 16;
+constexpr float kGoalRowPitchMin = 17;
+constexpr float kGoalRowPitchMax = 34;
+constexpr float kGoalColumnPitchMax = 60;
+
+Terms WantedTerms(const raft::sim::Predicate& row) {
+    Terms terms;
+    for (const raft::sim::LogItem& item : row.log) terms.push_back(item.term);
+    return terms;
+}
+
+// Returns the terms of the first `count` entries of a server, with 0 for one in a snapshot.
+Terms ActualTerms(const raft::sim::Cluster& cluster, raft::NodeId server, std::size_t count) {
+    Terms terms;
+    if (!cluster.Has(server)) return terms;
+    const raft::Log& log = cluster.server(server).node().log();
+    for (raft::Index index = 1; index <= std::min<raft::Index>(count, log.last_index()); ++index)
+        terms.push_back(index < log.first_index() ? 0 : log.At(index).term);
+    return terms;
+}
+
+// Draws `terms` from `first_cell` on, and frames the one that is `missing_entry`.
+void DrawTerms(const Theme& theme, Canvas& canvas, const Terms& terms, const Rect& first_cell,
+               raft::EntryId missing_entry) {
+    for (std::size_t i = 0; i < terms.size(); ++i) {
+        const Vec2 offset{first_cell.width() * static_cast<float>(i), 0};
+        const Rect cell = Rect{first_cell.min + offset, first_cell.max + offset}.Inset(theme.scale);
+        if (terms[i] != 0) DrawPlainEntry(canvas, theme, terms[i], "", cell);
+        if (raft::EntryId{terms[i], i + 1} == missing_entry)
+            canvas.StrokeRect(cell, theme.corner_radius, {theme.alarm, theme.thick_stroke});
+    }
+}
+
+// Where the logs have no panel of their own, they are drawn to the left of the goal's.
+void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const Rect& area) {
+    const Theme& theme = view.theme;
+    const bool shows_logs = view.ui.layout.is_compact;
+    std::size_t column_count = 0;
+    for (const raft::sim::Predicate& row : table)
+        column_count = std::max(column_count, row.log.size());
+    // One more column shows a log that has become too long.
+    const std::size_t log_column_count = shows_logs ? column_count + 1 : 0;
+    const float gap = shows_logs ? theme.spacing.medium : 0;
+    const Vec2 corner = area.min + Vec2{kGoalNameWidth, kGoalHeaderHeight} * theme.scale;
+    const Vec2 pitch{
+        std::min((area.max.x - corner.x - gap) /
+                     static_cast<float>(std::max<std::size_t>(column_count + log_column_count, 1)),
+                 kGoalColumnPitchMax * theme.scale),
+        (area.max.y - corner.y) / static_cast<float>(table.size())};
+    const Vec2 goal_offset{pitch.x * static_cast<float>(log_column_count) + gap, 0};
+
+    const float header_y = (area.min.y + corner.y) / 2;
+    TextStyle header{theme.text_muted, theme.font_size.tiny};
+    if (shows_logs) {
+        canvas.Text({corner.x, header_y}, view.Say(_("Now", "the logs, beside their goal")),
+                    header);
+        canvas.Text({corner.x + goal_offset.x, header_y}, view.Say(_("Goal")), header);
+        const float x = corner.x + goal_offset.x - gap / 2;
+        canvas.Line({x, area.min.y}, {x, area.max.y}, {theme.border, theme.thin_stroke});
+    }
+    header.align = Align::kCenter;
+    for (std::size_t i = 0; i < column_count && !shows_logs; ++i) {
+        canvas.Text({corner.x + pitch.x * (static_cast<float>(i) + 0.5F), header_y},
+                    std::to_string(i + 1), header);
+    }
+
+    Vec2 at = corner;
+    for (const raft::sim::Predicate& row : table) {
+        const float y = at.y + pitch.y / 2;
+        const float mark_size = 12 * theme.scale;
+        DrawEllipsized(canvas, {area.min.x, y}, view.translator.Server(row.server),
+                       {theme.text, theme.font_size.small, FontKind::kSemiBold},
+                       corner.x - area.min.x - 1.5F * mark_size);
+        if (raft::course::MatchesRow(view.cluster, row))
+            DrawIcon(canvas, Icon::kCheck, {corner.x - mark_size, y}, mark_size, theme.success);
+        DrawTerms(theme, canvas, ActualTerms(view.cluster, row.server, log_column_count),
+                  {at, at + pitch}, {});
+        const Vec2 goal_at = at + goal_offset;
+        DrawTerms(theme, canvas, WantedTerms(row), {goal_at, goal_at + pitch},
+                  view.app_state.standing->dead_end.entry);
+        if (row.log.empty()) {
+            canvas.Text({goal_at.x + theme.spacing.tight, y}, view.Say(_("empty", "a log")),
+                        {theme.text_muted, theme.font_size.small});
+        }
+        at.y += pitch.y;
+    }
+}
+
+// For a screen reader.
+std::string DescribeTable(const View& view, const GoalTable& table) {
+    return raft::Join(table, " ", [&](const raft::sim::Predicate& row) {
+        const std::string terms = raft::Join(WantedTerms(row), ", ",
+                                             [](raft::Term term) { return std::to_string(term); });
+        return view.translator.Say(
+            raft::course::MatchesRow(view.cluster, row)
+                ? _("{server} needs [{terms}], and has that.")
+                : _("{server} needs [{terms}]."),
+            {{"server", view.translator.Server(row.server)}, {"terms", terms}});
+    });
+}
+
+void AddTable(Form& form, const GoalTable& table) {
+    if (table.empty()) return;
+    const View& view = form.view;
+    const float scale = view.theme.scale;
+    const auto row_count = static_cast<float>(table.size());
+    const float rows_height = Clamp(form.room().y / scale - kGoalHeaderHeight,
+                                    kGoalRowPitchMin * row_count, kGoalRowPitchMax * row_count);
+    form.Picture(
+        {.size = {form.room().x, (kGoalHeaderHeight + rows_height) * scale},
+         .description = DescribeTable(view, table),
+         .draw = [&](Canvas& canvas, const Rect& area) { DrawTable(view, canvas, table, area); }});
+    form.NewLine();
+}
+
+// ---- The texts and the buttons ----
+
+struct Message {
+    raft::LocalizedText text{};
+    Ink ink = Ink::kMuted;
+};
+
+// Returns the one message that matters most now.
+Message MessageOf(const View& view, const GoalState& state) {
+    const Standing& standing = *view.app_state.standing;
+    const std::vector<Challenge::Goal>& goals = view.app_state.challenge->goals;
+    const Challenge::Goal& goal = goals[state.goal_index];
+    switch (standing.state) {
+        case Standing::State::kSolved:
+            return {raft::sim::JoinSentences(_("Solved."), goal.feedback), Ink::kGood};
+        case Standing::State::kLost:
+            return {raft::sim::JoinSentences(_("Out of reach."), standing.dead_end.reason),
+                    Ink::kBad};
+        case Standing::State::kForbidden:
+            return {standing.dead_end.reason, Ink::kBad};
+        case Standing::State::kOtherStart:
+            return {_("The challenge has not begun at this point. Step forward, or start over.")};
+        case Standing::State::kOpen:
+            break;
+    }
+    if (state.hint_number > 0) return {goal.hints[state.hint_number - 1], Ink::kText};
+    if (standing.is_fleeting) return {_("The logs match now, but would not stay like this.")};
+    if (state.goal_index > 0) {
+        return {raft::sim::JoinSentences(
+                    raft::FormatText(_("Goal {n} is met."), {{"n", state.goal_index}}),
+                    goals[state.goal_index - 1].feedback),
+                Ink::kGood};
+    }
+    if (standing.action_count > 0) return {};
+    return {view.ui.is_touch_input
+                ? _("Tap a server to act on it. Play or Step lets time pass.")
+                : _("Click a server to act on it. Play or Step lets time pass.")};
+}
+
+// Returns the built-in challenge after the one on screen, or null.
+const Scenario* NextChallenge(const AppState& app_state) {
+    const auto current = std::ranges::find_if(app_state.scenarios, [&](const Scenario& scenario) {
+        return "#" + scenario.id == app_state.challenge->link;
+    });
+    if (current == app_state.scenarios.end()) return nullptr;
+    const auto next = std::ranges::find(app_state.scenarios, current->challenge_number + 1,
+                                        &Scenario::challenge_number);
+    return next == app_state.scenarios.end() ? nullptr : &*next;
+}
+
+void AddButtons(Form& form, GoalState& state) {
+    const View& view = form.view;
+    const AppState& app_state = view.app_state;
+    const Standing::State standing = app_state.standing->state;
+    if (standing == Standing::State::kLost &&
+        form.Button(_("Back to the mistake"), {.is_link = true}))
+        view.PostIntent(GoBackToMistake{});
+    const std::size_t hint_count = app_state.challenge->goals[state.goal_index].hints.size();
+    if (standing == Standing::State::kOpen && hint_count > 0) {
+        const FormText label =
+            state.hint_number == hint_count
+                ? FormText(_("Hide the hint"))
+                : raft::FormatText(_("Hint {n} of {all}"),
+                                   {{"n", state.hint_number + 1}, {"all", hint_count}});
+        if (form.Button(label, {.is_link = true, .id = "hint"}))
+            state.hint_number = (state.hint_number + 1) % (hint_count + 1);
+    }
+    if (IsEmbedded(view.ui)) return;
+    if (standing == Standing::State::kSolved) {
+        const Scenario* const next = NextChallenge(app_state);
+        if (next != nullptr && form.Button(_("Next challenge"), {.is_link = true}))
+            view.PostIntent(OpenScenario{next->id});
+        if (app_state.can_copy_links && form.Button(_("Copy link"), {.is_link = true}))
+            Perform(view, Action::kCopyLink);
+        return;
+    }
+    const std::string& number = app_state.challenge->taught_in_lesson;
+    const auto lesson = std::ranges::find(app_state.scenarios, number, &Scenario::lesson_number);
+    if (!number.empty() && lesson != app_state.scenarios.end() &&
+        form.Button(raft::FormatText(_("Lesson {n} helps"), {{"n", number}}), {.is_link = true}))
+        view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
+}
+
+void DescribeGoal(Form& form) {
+    const View& view = form.view;
+    const std::vector<Challenge::Goal>& goals = view.app_state.challenge->goals;
+    const std::size_t index = std::min(view.app_state.standing->met_goal_count, goals.size() - 1);
+    auto& state = view.ScriptViewState<GoalState>();
+    if (state.goal_index != index) state = {index};
+    const Challenge::Goal& goal = goals[index];
+    form.Paragraph(
+        goals.size() == 1
+            ? goal.text
+            : raft::FormatText(_("Goal {n} of {all}: {text}"),
+                               {{"n", index + 1}, {"all", goals.size()}, {"text", goal.text}}),
+        {.is_strong = true, .is_small = true, .is_announced = true});
+    AddTable(form, goal.table);
+    form.Footer();
+    const Message message = MessageOf(view, state);
+    form.Paragraph(message.text, {.ink = message.ink, .is_small = true, .is_announced = true});
+    AddButtons(form, state);
+}
+
+}  // namespace
+
+void DrawGoal(const View& view, const Rect& area) {
+    BeginPanel("###goal", area, view.theme.panel_fill);
+    ShowForm(view, {"goal", area}, DescribeGoal);
+    EndPanel();
+}
+
+}  // namespace render::views
