@@ -1,11 +1,12 @@
 // The Goal tab of a challenge: the goal's text and table, how the attempt stands, and the hints.
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "raft/base/text.h"
 #include "raft/course/challenges/challenge_judge.h"
 #include "render/panels/panels.h"
-#include "render/picture/parts/log_row.h"
+#include "render/picture/logs/log_scene.h"
 #include "render/state/form.h"
 
 namespace render::views {
@@ -19,7 +20,9 @@ using Terms = std::vector<raft::Term>;
 
 struct GoalState {
     std::size_t goal_index = 0;
-    std::size_t hint_number = 0;  // Of the hint that is shown, from 1; 0 for none.
+    std::size_t first_action_count = 0;  // When that goal was first shown.
+    std::size_t hint_number = 0;         // Of the hint that is shown, from 1; 0 for none.
+    raft::LocalizedText shown_message{};
 };
 
 // ---- The table ----
@@ -59,6 +62,25 @@ void DrawTerms(const Theme& theme, Canvas& canvas, const Terms& terms, const Rec
     }
 }
 
+// In pixels.
+struct Columns {
+    float indent = 0;
+    float pitch = 0;
+};
+
+// Returns the columns of the logs above the table, so that the eye can follow one index down.
+Columns PreferredColumns(const View& view, Canvas& metrics) {
+    const Rect& logs = view.ui.layout.logs;
+    LogMotion still;
+    const bool is_below_logs =
+        logs.height() > 0 && !view.ui.bare_layout && UpperSideView(view.ui) == ViewById("logs");
+    if (const auto scene = is_below_logs ? LogSceneOf(view, metrics, logs, still) : std::nullopt) {
+        return {scene->entries_left() - logs.min.x - view.theme.spacing.large,
+                scene->row.column_pitch};
+    }
+    return {kGoalNameWidth * view.theme.scale, kGoalColumnPitchMax * view.theme.scale};
+}
+
 // Where the logs have no panel of their own, they are drawn to the left of the goal's.
 void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const Rect& area) {
     const Theme& theme = view.theme;
@@ -69,11 +91,12 @@ void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const R
     // One more column shows a log that has become too long.
     const std::size_t log_column_count = shows_logs ? column_count + 1 : 0;
     const float gap = shows_logs ? theme.spacing.medium : 0;
-    const Vec2 corner = area.min + Vec2{kGoalNameWidth, kGoalHeaderHeight} * theme.scale;
+    const Columns preferred = PreferredColumns(view, canvas);
+    const Vec2 corner = area.min + Vec2{preferred.indent, kGoalHeaderHeight * theme.scale};
     const Vec2 pitch{
         std::min((area.max.x - corner.x - gap) /
                      static_cast<float>(std::max<std::size_t>(column_count + log_column_count, 1)),
-                 kGoalColumnPitchMax * theme.scale),
+                 preferred.pitch),
         (area.max.y - corner.y) / static_cast<float>(table.size())};
     const Vec2 goal_offset{pitch.x * static_cast<float>(log_column_count) + gap, 0};
 
@@ -95,7 +118,7 @@ void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const R
     Vec2 at = corner;
     for (const raft::sim::Predicate& row : table) {
         const float y = at.y + pitch.y / 2;
-        const float mark_size = 12 * theme.scale;
+        const float mark_size = 11 * theme.scale;
         DrawEllipsized(canvas, {area.min.x, y}, view.translator.Server(row.server),
                        {theme.text, theme.font_size.small, FontKind::kSemiBold},
                        corner.x - area.min.x - 1.5F * mark_size);
@@ -128,11 +151,12 @@ std::string DescribeTable(const View& view, const GoalTable& table) {
 }
 
 void AddTable(Form& form, const GoalTable& table) {
+    constexpr float kReservedHeight = 70;  // For a message of two lines, and the links.
     if (table.empty()) return;
     const View& view = form.view;
     const float scale = view.theme.scale;
     const auto row_count = static_cast<float>(table.size());
-    const float rows_height = Clamp(form.room().y / scale - kGoalHeaderHeight,
+    const float rows_height = Clamp(form.room().y / scale - kReservedHeight - kGoalHeaderHeight,
                                     kGoalRowPitchMin * row_count, kGoalRowPitchMax * row_count);
     form.Picture(
         {.size = {form.room().x, (kGoalHeaderHeight + rows_height) * scale},
@@ -168,12 +192,6 @@ Message MessageOf(const View& view, const GoalState& state) {
     }
     if (state.hint_number > 0) return {goal.hints[state.hint_number - 1], Ink::kText};
     if (standing.is_fleeting) return {_("The logs match now, but would not stay like this.")};
-    if (state.goal_index > 0) {
-        return {raft::sim::JoinSentences(
-                    raft::FormatText(_("Goal {n} is met."), {{"n", state.goal_index}}),
-                    goals[state.goal_index - 1].feedback),
-                Ink::kGood};
-    }
     if (standing.action_count > 0) return {};
     return {view.ui.is_touch_input
                 ? _("Tap a server to act on it. Play or Step lets time pass.")
@@ -191,23 +209,41 @@ const Scenario* NextChallenge(const AppState& app_state) {
     return next == app_state.scenarios.end() ? nullptr : &*next;
 }
 
-void AddButtons(Form& form, GoalState& state) {
+// Adds the goal's text and, beside it, the button that shows one hint after another.
+void AddGoalText(Form& form, GoalState& state) {
+    constexpr float kHintButtonWidth = 92;
+    const AppState& app_state = form.view.app_state;
+    const std::vector<Challenge::Goal>& goals = app_state.challenge->goals;
+    const Challenge::Goal& goal = goals[state.goal_index];
+    const bool has_hints = !goal.hints.empty();
+    form.Paragraph(
+        goals.size() == 1
+            ? goal.text
+            : raft::FormatText(
+                  _("Goal {n} of {all}: {text}"),
+                  {{"n", state.goal_index + 1}, {"all", goals.size()}, {"text", goal.text}}),
+        {.is_strong = true,
+         .is_small = true,
+         .is_announced = true,
+         .width = has_hints ? -kHintButtonWidth : 0});
+    const FormText label =
+        state.hint_number == goal.hints.size()
+            ? FormText(_("Hide hint"))
+            : raft::FormatText(_("Hint {n} of {all}"),
+                               {{"n", state.hint_number + 1}, {"all", goal.hints.size()}});
+    const bool is_open = app_state.standing->state == Standing::State::kOpen;
+    if (has_hints && form.Button(label, {.is_link = true, .is_enabled = is_open, .id = "hint"}))
+        state.hint_number = (state.hint_number + 1) % (goal.hints.size() + 1);
+    form.NewLine();
+}
+
+void AddLinks(Form& form) {
     const View& view = form.view;
     const AppState& app_state = view.app_state;
     const Standing::State standing = app_state.standing->state;
     if (standing == Standing::State::kLost &&
         form.Button(_("Back to the mistake"), {.is_link = true}))
         view.PostIntent(GoBackToMistake{});
-    const std::size_t hint_count = app_state.challenge->goals[state.goal_index].hints.size();
-    if (standing == Standing::State::kOpen && hint_count > 0) {
-        const FormText label =
-            state.hint_number == hint_count
-                ? FormText(_("Hide the hint"))
-                : raft::FormatText(_("Hint {n} of {all}"),
-                                   {{"n", state.hint_number + 1}, {"all", hint_count}});
-        if (form.Button(label, {.is_link = true, .id = "hint"}))
-            state.hint_number = (state.hint_number + 1) % (hint_count + 1);
-    }
     if (IsEmbedded(view.ui)) return;
     if (standing == Standing::State::kSolved) {
         const Scenario* const next = NextChallenge(app_state);
@@ -226,22 +262,29 @@ void AddButtons(Form& form, GoalState& state) {
 
 void DescribeGoal(Form& form) {
     const View& view = form.view;
+    const Standing& standing = *view.app_state.standing;
     const std::vector<Challenge::Goal>& goals = view.app_state.challenge->goals;
-    const std::size_t index = std::min(view.app_state.standing->met_goal_count, goals.size() - 1);
+    const std::size_t index = std::min(standing.met_goal_count, goals.size() - 1);
     auto& state = view.ScriptViewState<GoalState>();
-    if (state.goal_index != index) state = {index};
-    const Challenge::Goal& goal = goals[index];
-    form.Paragraph(
-        goals.size() == 1
-            ? goal.text
-            : raft::FormatText(_("Goal {n} of {all}: {text}"),
-                               {{"n", index + 1}, {"all", goals.size()}, {"text", goal.text}}),
-        {.is_strong = true, .is_small = true, .is_announced = true});
-    AddTable(form, goal.table);
-    form.Footer();
+    if (state.goal_index != index) {
+        state = {index, standing.action_count};
+        form.ScrollHere();
+    }
+    if (index > 0 && standing.action_count <= state.first_action_count) {
+        form.Paragraph(
+            raft::sim::JoinSentences(raft::FormatText(_("Goal {n} is met."), {{"n", index}}),
+                                     goals[index - 1].feedback),
+            {.ink = Ink::kGood, .is_small = true, .is_announced = true});
+    }
+    AddGoalText(form, state);
+    AddTable(form, goals[index].table);
     const Message message = MessageOf(view, state);
+    // On a phone, it would be below the visible part.
+    if (std::exchange(state.shown_message, message.text) != message.text &&
+        message.ink != Ink::kMuted)
+        form.ScrollHere();
     form.Paragraph(message.text, {.ink = message.ink, .is_small = true, .is_announced = true});
-    AddButtons(form, state);
+    AddLinks(form);
 }
 
 }  // namespace

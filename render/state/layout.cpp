@@ -104,7 +104,9 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     // not.
     const float caption_scale = std::max(SizeRatio(size), scale);
     const float usual_caption_height =
-        (is_low_window ? (is_phone ? 80.0F : 60.0F) : (is_phone ? 104.0F : 88.0F)) * caption_scale;
+        (is_phone ? (is_low_window || options.has_goal ? 80.0F : 104.0F)
+                  : (is_low_window ? 60.0F : 88.0F)) *
+        caption_scale;
     const float caption_height = options.narration_height > 0 ? options.narration_height
                                  : options.shows_caption      ? usual_caption_height
                                                               : 0;

@@ -38,7 +38,9 @@ Result<LoadedScript> ScriptFromLink(std::string_view text, const LoadedScript* s
     if (!reopened.ok()) return Error{reopened.error()};
     const Document& run = reopened.value().run().document();
     auto replay = LoadScriptText("link", ReplayScriptText(run, "link"));
-    if (replay.ok()) replay.value().title = script.value().title;
+    if (!replay.ok()) return replay;
+    replay.value().title = script.value().title;
+    replay.value().challenge = script.value().challenge;
     return replay;
 }
 

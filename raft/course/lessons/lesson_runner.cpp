@@ -1032,6 +1032,17 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
         parts->push_back(sim::ScreenPart::kVotes);
 }
 
+// A request that a follower refuses changes nothing but its client, so a task that allows requests
+// shows those that are sent after `start_time`, even if its page has no clients.
+static void ShowStudentRequests(Narration& narration, Micros start_time) {
+    auto& parts = narration.visible_parts;
+    const bool allows_requests = narration.TaskAllows("put") || narration.TaskAllows("get");
+    if (!allows_requests || !parts || std::ranges::count(*parts, sim::ScreenPart::kClients) > 0)
+        return;
+    parts->push_back(sim::ScreenPart::kClients);
+    narration.first_shown_request_time = start_time;
+}
+
 // Returns whether a chosen answer is not right, and has feedback or a scene that says so.
 static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
                              const std::vector<bool>& is_chosen) {
@@ -1110,6 +1121,7 @@ Narration LessonRunner::CurrentNarration() const {
                       : page.is_finished                   ? Shown::kTaskDone
                                                            : Shown::kTask;
     AddPromptTo(narration);
+    ShowStudentRequests(narration, page.cursor.position.at);
     if (Is<Feedback>()) AddFeedbackTo(narration);
     MarkOpenQuestion(narration, page.text_is_question);
     return narration;

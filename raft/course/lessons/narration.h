@@ -153,7 +153,7 @@ struct Narration {
     std::size_t page_count = 0;
     // The simulated time of the previous page, if this one continues its run.
     std::optional<Micros> previous_page_time{};
-    // In a side run from a slide: requests created earlier only set up the slide, and are hidden.
+    // In a task, or a side run from a slide: earlier requests only set up the page, and are hidden.
     Micros first_shown_request_time = 0;
     bool can_go_back = false;
     // The history after the current position is not to be shown: the simulation has been run ahead

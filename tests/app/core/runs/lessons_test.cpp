@@ -850,4 +850,33 @@ TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") 
     }
 }
 
+TEST_CASE("lessons: in a task, an action starts the clock, unless the student has paused it") {
+    core::Workspace workspace = Told("lesson-06-consistency-check");
+    GoOnToTask(workspace);
+    workspace.Apply(views::RunCommandText{"timeout S1"});
+    CHECK(workspace.run().playing());
+    workspace.Apply(views::Pause{});
+    for (const char* line : {"timeout S3", "undo", "crash S3"}) {
+        workspace.Apply(views::RunCommandText{line});
+        CHECK_FALSE(workspace.run().playing());
+    }
+    workspace.Apply(views::Play{});
+    workspace.Apply(views::RunCommandText{"restart S3"});
+    CHECK(workspace.run().playing());
+}
+
+TEST_CASE("lessons: a task that allows a write shows its client, who may get a refusal") {
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        core::Workspace workspace = Told(lesson.id);
+        for (; workspace.run().narration().state != State::kEnded;
+             Want(workspace, Navigation::kNext)) {
+            const Narration page = workspace.run().narration();
+            if (page.state != State::kTask || !page.TaskAllows("put") || !page.visible_parts)
+                continue;
+            CAPTURE(page.prompt.english());
+            CHECK(std::ranges::count(*page.visible_parts, raft::sim::ScreenPart::kClients) == 1);
+        }
+    }
+}
+
 }  // namespace app::lessons_test
