@@ -40,7 +40,11 @@ Result<core::LoadedScript> LoadSubmission(const std::string& source,
     const auto words = raft::SplitWords(text.value());
     if (words.size() == 1 && core::IsLink(words.front()))
         return core::ScriptFromLink(words.front(), &challenge);
-    return core::LoadScriptText(source, text.value());
+    auto script = core::LoadScriptText(source, text.value());
+    // Such a link is not picked out, because a mail program may have broken it into lines.
+    if (!script.ok() && text.value().find("do=") != std::string::npos)
+        return Error{_("the file has more than a link; keep only the link, on one line")};
+    return script;
 }
 
 Result<raft::sim::History> Replay(const raft::sim::Script& script) {
@@ -57,13 +61,26 @@ Result<raft::sim::History> Replay(const raft::sim::Script& script) {
     return history;
 }
 
+// A student who has solved the challenge may have gone back since, and tried something else.
+Standing JudgeAllBranches(raft::sim::History& history, ChallengeJudge& judge) {
+    Standing at_cursor = judge.Judge(history);
+    for (raft::sim::BranchId id = 0;
+         id < history.branches().size() && at_cursor.state != Standing::State::kSolved; ++id) {
+        if (history.branches()[id].is_pruned) continue;
+        history.Go({id, history.branches()[id].end_position});
+        const Standing& at_end = judge.Judge(history);
+        if (at_end.state == Standing::State::kSolved) return at_end;
+    }
+    return at_cursor;
+}
+
 Verdict VerdictOn(const std::string& source, const core::LoadedScript& challenge,
                   ChallengeJudge judge) {
     const auto submission = LoadSubmission(source, challenge);
     if (!submission.ok()) return {.reason = submission.error()};
     auto history = Replay(submission.value().script);
     if (!history.ok()) return {.reason = history.error()};
-    const Standing& standing = judge.Judge(history.value());
+    const Standing standing = JudgeAllBranches(history.value(), judge);
     Verdict verdict{Verdict::Kind::kRefused, standing.dead_end.reason, standing.met_goal_count,
                     standing.action_count};
     switch (standing.state) {
@@ -71,7 +88,7 @@ Verdict VerdictOn(const std::string& source, const core::LoadedScript& challenge
             verdict.kind = Verdict::Kind::kSolved;
             break;
         case Standing::State::kOpen:
-            verdict.reason = judge.DescribeShortfall();
+            verdict.reason = standing.shortfall;
             [[fallthrough]];
         case Standing::State::kLost:
             verdict.kind = Verdict::Kind::kNotSolved;

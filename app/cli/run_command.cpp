@@ -42,8 +42,8 @@ Usage:
 
 FILE is a script, a link, the name of a scenario (see raftarium list), or - for standard input.
 
-CHALLENGE is a FILE with a goal. A SUBMISSION is a saved run, a link, or a file that contains a
-link. Each gets one line: solved, not solved or refused. See "Homework" in the documentation.
+CHALLENGE is a file, link or name of a script with a goal. A SUBMISSION is a saved run, a link, or a
+file with a link. Each gets one line: solved, not solved or refused. See "Homework" in the manual.
 
 TRACE is a file, or -, in which your own Raft has printed a line of JSON at each state change:
   {"at": 1.203, "server": "S1", "term": 4, "role": "leader", "log": [[1, "x=1"]], "commit": 1}

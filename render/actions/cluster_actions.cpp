@@ -244,7 +244,7 @@ std::vector<ActionSpec> ActionBarRows() {
                  return Unless(view.cluster.servers().size() > 1, _("There is only one server."));
              },
          .id = Action::kPartition,
-         .keywords = "partition isolate"},
+         .keywords = "partition"},
         {.title = _("Heal the network"),
          .description = _("End every partition by restoring all cut links."),
          .chords = {ImGuiKey_H},

@@ -781,6 +781,7 @@ void KeepAllowedRows(const View& view, Menu& menu) {
     const auto before_picker = std::span(menu.rows).first(menu.picker_row_index);
     if (menu.picker_server_count > 0 && is_forbidden(menu.rows[menu.picker_row_index]))
         menu.picker_server_count = 0;
+    if (!challenge->Allows("cut")) menu.hint = {};  // The only hint is about cutting links.
     menu.picker_row_index -=
         static_cast<std::size_t>(std::ranges::count_if(before_picker, is_forbidden));
     std::erase_if(menu.rows, is_forbidden);

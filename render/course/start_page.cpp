@@ -318,10 +318,12 @@ void DescribeChallenges(Form& form) {
     const auto topic = std::ranges::find(view.app_state.topics, raft::course::kChallengeTopicLetter,
                                          &Topic::code_letter);
     if (topic == view.app_state.topics.end()) return;
-    for (const std::size_t i : topic->scenario_indexes) {
-        const Scenario& challenge = view.app_state.scenarios[i];
+    for (std::size_t i = 0; i < topic->scenario_indexes.size(); ++i) {
+        const Scenario& challenge = view.app_state.scenarios[topic->scenario_indexes[i]];
         FormRow row = ProgressRowOf(view, challenge);
-        row.tag = raft::FormatText(_("Lesson {n}"), {{"n", challenge.taught_in_lesson}});
+        row.title =
+            NumberedTitle(std::to_string(i + 1), challenge.title.In(view.ui.settings.language));
+        row.tag = raft::FormatText(_("Lesson {n} helps"), {{"n", challenge.taught_in_lesson}});
         row.is_compact = true;
         if (!row.icon) row.icon = Icon::kCircle;
         if (form.Row(row)) OpenAndClose(view, {challenge.id});

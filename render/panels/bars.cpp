@@ -580,7 +580,11 @@ class TopBar {
             if (pill.overdue_goal) {
                 OpenWhyNot(view_, *pill.overdue_goal);
             } else if (pill.opens_options) {
-                if (should_open) ui.Open(Dialog::kOptions);
+                if (!IsOffered(view_, SpecOf(Action::kOptions))) {
+                    Perform(view_, Action::kOptions);  // That says why not.
+                } else if (should_open) {
+                    ui.Open(Dialog::kOptions);
+                }
             } else if (pill.opens_rules) {
                 view_.PostIntent(ShowRules{view_.cluster.options().node.bugs});
             } else if (!pill.property) {

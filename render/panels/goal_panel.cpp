@@ -16,9 +16,10 @@ namespace {
 using raft::course::Challenge;
 using raft::course::GoalTable;
 using raft::course::Standing;
-using Terms = std::vector<raft::Term>;
+using LogItems = std::vector<raft::sim::LogItem>;
 
 struct GoalState {
+    bool was_shown = false;
     std::size_t goal_index = 0;
     std::size_t first_action_count = 0;  // When that goal was first shown.
     std::size_t hint_number = 0;         // Of the hint that is shown, from 1; 0 for none.
@@ -34,30 +35,31 @@ constexpr float kGoalRowPitchMin = 17;
 constexpr float kGoalRowPitchMax = 34;
 constexpr float kGoalColumnPitchMax = 60;
 
-Terms WantedTerms(const raft::sim::Predicate& row) {
-    Terms terms;
-    for (const raft::sim::LogItem& item : row.log) terms.push_back(item.term);
-    return terms;
-}
-
 // Returns the terms of the first `count` entries of a server, with 0 for one in a snapshot.
-Terms ActualTerms(const raft::sim::Cluster& cluster, raft::NodeId server, std::size_t count) {
-    Terms terms;
+LogItems ActualTerms(const raft::sim::Cluster& cluster, raft::NodeId server, std::size_t count) {
+    LogItems terms;
     if (!cluster.Has(server)) return terms;
     const raft::Log& log = cluster.server(server).node().log();
     for (raft::Index index = 1; index <= std::min<raft::Index>(count, log.last_index()); ++index)
-        terms.push_back(index < log.first_index() ? 0 : log.At(index).term);
+        terms.push_back({index < log.first_index() ? 0 : log.At(index).term});
     return terms;
 }
 
-// Draws `terms` from `first_cell` on, and frames the one that is `missing_entry`.
-void DrawTerms(const Theme& theme, Canvas& canvas, const Terms& terms, const Rect& first_cell,
+// Draws `items` from `first_cell` on, and frames the one that is `missing_entry`.
+void DrawItems(const Theme& theme, Canvas& canvas, const LogItems& items, const Rect& first_cell,
                raft::EntryId missing_entry) {
-    for (std::size_t i = 0; i < terms.size(); ++i) {
+    for (std::size_t i = 0; i < items.size(); ++i) {
         const Vec2 offset{first_cell.width() * static_cast<float>(i), 0};
         const Rect cell = Rect{first_cell.min + offset, first_cell.max + offset}.Inset(theme.scale);
-        if (terms[i] != 0) DrawPlainEntry(canvas, theme, terms[i], "", cell);
-        if (raft::EntryId{terms[i], i + 1} == missing_entry)
+        const auto& [term, entry] = items[i];
+        // A term alone stays as large as a name, even in a low cell.
+        const CellFonts fonts{.size = std::min(theme.font_size.small, cell.width())};
+        if (entry) {
+            DrawPlainEntry(canvas, theme, term, raft::sim::PrintEntryContent(*entry), cell);
+        } else if (term != 0) {
+            DrawEntry(canvas, theme, {.term = term, .has_outline = false}, cell, fonts);
+        }
+        if (raft::EntryId{term, i + 1} == missing_entry)
             canvas.StrokeRect(cell, theme.corner_radius, {theme.alarm, theme.thick_stroke});
     }
 }
@@ -124,10 +126,10 @@ void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const R
                        corner.x - area.min.x - 1.5F * mark_size);
         if (raft::course::MatchesRow(view.cluster, row))
             DrawIcon(canvas, Icon::kCheck, {corner.x - mark_size, y}, mark_size, theme.success);
-        DrawTerms(theme, canvas, ActualTerms(view.cluster, row.server, log_column_count),
+        DrawItems(theme, canvas, ActualTerms(view.cluster, row.server, log_column_count),
                   {at, at + pitch}, {});
         const Vec2 goal_at = at + goal_offset;
-        DrawTerms(theme, canvas, WantedTerms(row), {goal_at, goal_at + pitch},
+        DrawItems(theme, canvas, row.log, {goal_at, goal_at + pitch},
                   view.app_state.standing->dead_end.entry);
         if (row.log.empty()) {
             canvas.Text({goal_at.x + theme.spacing.tight, y}, view.Say(_("empty", "a log")),
@@ -140,23 +142,22 @@ void DrawTable(const View& view, Canvas& canvas, const GoalTable& table, const R
 // For a screen reader.
 std::string DescribeTable(const View& view, const GoalTable& table) {
     return raft::Join(table, " ", [&](const raft::sim::Predicate& row) {
-        const std::string terms = raft::Join(WantedTerms(row), ", ",
-                                             [](raft::Term term) { return std::to_string(term); });
-        return view.translator.Say(
-            raft::course::MatchesRow(view.cluster, row)
-                ? _("{server} needs [{terms}], and has that.")
-                : _("{server} needs [{terms}]."),
-            {{"server", view.translator.Server(row.server)}, {"terms", terms}});
+        return view.translator.Say(raft::course::MatchesRow(view.cluster, row)
+                                       ? _("{server} needs {log}, and has that.")
+                                       : _("{server} needs {log}."),
+                                   {{"server", view.translator.Server(row.server)},
+                                    {"log", raft::sim::PrintLogItems(row.log)}});
     });
 }
 
 void AddTable(Form& form, const GoalTable& table) {
-    constexpr float kReservedHeight = 70;  // For a message of two lines, and the links.
+    // For a message of two lines, and the links. A class needs the table more.
+    const float reserved_height = form.view.ui.layout.is_presentation ? 24 : 70;
     if (table.empty()) return;
     const View& view = form.view;
     const float scale = view.theme.scale;
     const auto row_count = static_cast<float>(table.size());
-    const float rows_height = Clamp(form.room().y / scale - kReservedHeight - kGoalHeaderHeight,
+    const float rows_height = Clamp(form.room().y / scale - reserved_height - kGoalHeaderHeight,
                                     kGoalRowPitchMin * row_count, kGoalRowPitchMax * row_count);
     form.Picture(
         {.size = {form.room().x, (kGoalHeaderHeight + rows_height) * scale},
@@ -181,35 +182,39 @@ Message MessageOf(const View& view, const GoalState& state) {
         case Standing::State::kSolved:
             return {raft::sim::JoinSentences(_("Solved."), goal.feedback), Ink::kGood};
         case Standing::State::kLost:
-            return {raft::sim::JoinSentences(_("Out of reach."), standing.dead_end.reason),
-                    Ink::kBad};
         case Standing::State::kForbidden:
             return {standing.dead_end.reason, Ink::kBad};
         case Standing::State::kOtherStart:
-            return {_("The challenge has not begun at this point. Step forward, or start over.")};
+            return {standing.dead_end.reason, Ink::kText};
         case Standing::State::kOpen:
             break;
     }
-    if (state.hint_number > 0) return {goal.hints[state.hint_number - 1], Ink::kText};
-    if (standing.is_fleeting) return {_("The logs match now, but would not stay like this.")};
+    // The ticks alone would suggest that nothing is missing.
+    if (!goal.table.empty() && raft::course::MatchesTable(view.cluster, goal.table))
+        return {raft::FormatText(_("Not yet: {why}."), {{"why", standing.shortfall}}), Ink::kText};
     if (standing.action_count > 0) return {};
-    return {view.ui.is_touch_input
-                ? _("Tap a server to act on it. Play or Step lets time pass.")
-                : _("Click a server to act on it. Play or Step lets time pass.")};
+    const MsgId how_to_act =
+        view.ui.is_touch_input
+            ? _("Tap a server to act on it. Time stands still until Play or Step.")
+            : _("Click a server to act on it. Time stands still until Play or Step.");
+    if (!view.cluster.has_held_timers()) return {how_to_act};
+    return {raft::sim::JoinSentences(
+        how_to_act, _("A server whose timer is held times out only if you force it to."))};
 }
 
 // Returns the built-in challenge after the one on screen, or null.
 const Scenario* NextChallenge(const AppState& app_state) {
-    const auto current = std::ranges::find_if(app_state.scenarios, [&](const Scenario& scenario) {
-        return "#" + scenario.id == app_state.challenge->link;
-    });
-    if (current == app_state.scenarios.end()) return nullptr;
-    const auto next = std::ranges::find(app_state.scenarios, current->challenge_number + 1,
-                                        &Scenario::challenge_number);
-    return next == app_state.scenarios.end() ? nullptr : &*next;
+    for (const Topic& topic : app_state.topics) {
+        const std::vector<std::size_t>& indexes = topic.scenario_indexes;
+        for (std::size_t i = 0; i + 1 < indexes.size(); ++i) {
+            if ("#" + app_state.scenarios[indexes[i]].id == app_state.challenge->link)
+                return &app_state.scenarios[indexes[i + 1]];
+        }
+    }
+    return nullptr;
 }
 
-// Adds the goal's text and, beside it, the button that shows one hint after another.
+// Adds the goal's text, the button that shows one hint after another, and that hint.
 void AddGoalText(Form& form, GoalState& state) {
     constexpr float kHintButtonWidth = 92;
     const AppState& app_state = form.view.app_state;
@@ -231,10 +236,11 @@ void AddGoalText(Form& form, GoalState& state) {
             ? FormText(_("Hide hint"))
             : raft::FormatText(_("Hint {n} of {all}"),
                                {{"n", state.hint_number + 1}, {"all", goal.hints.size()}});
-    const bool is_open = app_state.standing->state == Standing::State::kOpen;
-    if (has_hints && form.Button(label, {.is_link = true, .is_enabled = is_open, .id = "hint"}))
+    if (has_hints && form.Button(label, {.is_link = true, .id = "hint"}))
         state.hint_number = (state.hint_number + 1) % (goal.hints.size() + 1);
     form.NewLine();
+    if (state.hint_number > 0)
+        form.Paragraph(goal.hints[state.hint_number - 1], {.is_small = true, .is_announced = true});
 }
 
 void AddLinks(Form& form) {
@@ -266,8 +272,8 @@ void DescribeGoal(Form& form) {
     const std::vector<Challenge::Goal>& goals = view.app_state.challenge->goals;
     const std::size_t index = std::min(standing.met_goal_count, goals.size() - 1);
     auto& state = view.ScriptViewState<GoalState>();
-    if (state.goal_index != index) {
-        state = {index, standing.action_count};
+    if (!state.was_shown || state.goal_index != index) {
+        state = {true, index, standing.action_count};
         form.ScrollHere();
     }
     if (index > 0 && standing.action_count <= state.first_action_count) {
@@ -281,7 +287,7 @@ void DescribeGoal(Form& form) {
     const Message message = MessageOf(view, state);
     // On a phone, it would be below the visible part.
     if (std::exchange(state.shown_message, message.text) != message.text &&
-        message.ink != Ink::kMuted)
+        standing.state != Standing::State::kOpen)
         form.ScrollHere();
     form.Paragraph(message.text, {.ink = message.ink, .is_small = true, .is_announced = true});
     AddLinks(form);

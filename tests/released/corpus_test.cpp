@@ -93,10 +93,13 @@ Json OutcomeOfRun(core::Run& run) {
         branches.push_back(std::move(outcome));
     }
     const auto& problem = run.document().script_problem();
-    return {{"failed_line", problem ? problem->line_number : 0},
-            {"branch", history.branches()[history.branch()].name},
-            {"state", StateWithoutTexts(run.cluster())},
-            {"branches", branches}};
+    Json outcome{{"failed_line", problem ? problem->line_number : 0},
+                 {"branch", history.branches()[history.branch()].name},
+                 {"state", StateWithoutTexts(run.cluster())},
+                 {"branches", branches}};
+    if (const auto* const standing = run.document().Standing())
+        outcome["goals_met"] = standing->met_goal_count;
+    return outcome;
 }
 
 // Opens the file as the window does, and goes to its end.

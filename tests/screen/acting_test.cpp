@@ -1,7 +1,8 @@
-// Tests, through the pointer and the keys, the marks of an `act` step and the side runs of lessons
-// and slides.
+// Tests, through the pointer and the keys, the marks of an `act` step, the side runs of lessons and
+// slides, and the actions of tasks and challenges.
 #include <doctest/doctest.h>
 
+#include <cmath>
 #include <optional>
 #include <string>
 
@@ -30,7 +31,9 @@ struct Window {
     InputDriver driver;
 
     explicit Window(const std::string& script, Vec2 size = {1280, 720})
-        : workspace(ScriptOf(script)), driver(workspace, ui, size) {
+        : Window(ScriptOf(script), size) {}
+    Window(const core::LoadedScript& script, Vec2 size)
+        : workspace(script), driver(workspace, ui, size) {
         workspace.Narrate();
         Look();
     }
@@ -344,6 +347,59 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
     window.Press(ImGuiKey_F);
     CHECK(window.workspace.run().cluster().servers()[0].up());
     CHECK(Window::Sees("Quiet."));
+}
+
+TEST_CASE("task: a write to a follower is seen to be rejected, on a page without clients") {
+    Window window(
+        std::string("# lesson: 1\n") + kCluster +
+        "show ring\ntask \"Go.\" until leader S2 allows put\ntimeout S2\nrun 50ms\ndone\n");
+    window.Click(window.ServerCenter(3));
+    window.Click("Writex");
+    for (int i = 0; i < 300 && !Window::Sees("rejected"); ++i) window.driver.DrawFrame();
+    CHECK(Window::Sees("rejected"));
+}
+
+TEST_CASE("challenge: every server's menu has the allowed actions, in the same places") {
+    Window window(std::string(kCluster) + "crash S3\ngoal \"Go.\" until leader S2\n");
+    CHECK((Window::Sees("Partition") && !Window::Sees("Snapshot") && !Window::Sees("Members")));
+    for (const std::size_t server : {1, 2, 3}) {
+        window.Click(window.ServerCenter(server));
+        std::vector<float> rows;
+        for (const char* label : {"Forcean", "Writex", "Isolate", "Healthe"})
+            rows.push_back(FindFrameText(label).value().y);
+        const auto row_of = [&](float y) {
+            return std::lround(5 * (y - rows[0]) / (rows[3] - rows[0]));
+        };
+        CHECK((rows[3] > rows[0] && row_of(rows[1]) == 1 && row_of(rows[2]) == 4));
+        CHECK_FALSE((Window::Sees("snapshot") || Window::Sees("Readx") || Window::Sees("Rare")));
+        window.Press(ImGuiKey_Escape);
+    }
+    const std::string before = StateOf(window.workspace.run().cluster());
+    window.Press(ImGuiKey_R);
+    CHECK(Window::Sees("doesnotallow"));
+    CHECK(StateOf(window.workspace.run().cluster()) == before);
+}
+
+TEST_CASE("challenge: its panel shows hints, a dead end, the way back and the solution") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{1920, 1080}, Vec2{390, 664}}) {
+        CAPTURE(size.x);
+        Window window(core::LoadBuiltin("challenge-majority").value(), size);
+        const auto act = [&](std::initializer_list<const char*> lines) {
+            for (const char* line : lines) window.workspace.Apply(views::RunCommandText{line});
+            window.Look();
+            window.Look();
+        };
+        window.Click("Hint1");
+        CHECK(Window::Sees("Onlyaleader"));
+        act({"timeout S1", "run 50ms", "put x 1 to S1", "run 100ms"});
+        CHECK(Window::Sees("Outofreach"));
+        window.Click("Backtothemistake");
+        CHECK_FALSE(Window::Sees("Outofreach"));
+        act({"crash S3", "put x 1 to S1", "run 100ms"});
+        CHECK(Window::Sees("Solved."));
+        window.Click("Nextchallenge");
+        CHECK(window.workspace.run().script().path_or_id == "challenge-crashed-followers");
+    }
 }
 
 }  // namespace app::acting_test

@@ -793,6 +793,25 @@ testAll('a reload keeps the actions of a run', async () => {
   }
 });
 
+testAll('a challenge resumes after a reload and from its link, and is solved by keys', async () => {
+  const there = await visit('#challenge-majority');
+  await waitForText('S3 needs [], and has that.');
+  await press('3', 'c');
+  await waitUntilStored('crash S3');
+  await reload();
+  await browser.go('about:blank');
+  await browser.go(`${there.url}#challenge-majority`);
+  await waitForStart();
+  await waitForFrames();
+  assert.equal(JSON.parse(await ask('state S3')).servers[0].up, false);
+  assert.ok(!JSON.parse(await ask('release timers')).ok);
+  await press('1', 't');
+  await command('run 50ms');
+  await press('p');
+  await command('run 100ms');
+  await waitForAnnouncement('Solved.');
+});
+
 testAll('a reload keeps an uploaded script and its page', async () => {
   for (const head of ['', '# lesson: X\n']) {
     await visit('', {still: true});

@@ -89,6 +89,8 @@ Result<Done> OpenRunOf(Workspace& workspace, views::UiState& ui, Link link,
     Opening opening =
         OpeningOfLink(link, std::move(script),
                       context.is_for_student ? ui.progress : raft::course::StudentProgress());
+    if (context.is_for_student && !link.HasTargetPosition())
+        workspace.QueueLatestAttempt(opening.next);
     opening.placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
     opening.next.is_lookup = context.is_on_top;
     Result<Done> opened = workspace.Open(std::move(opening));

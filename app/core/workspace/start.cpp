@@ -24,8 +24,7 @@ Result<Done> OpenNamed(Workspace& workspace, views::UiState& ui, const StartOpti
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
     auto* script = std::get_if<LoadedScript>(&opened);
     if (script != nullptr && options.seed) OverrideSeed(*script, *options.seed);
-    workspace.Open(std::move(opened), Placement::kAlone,
-                   options.starts_afresh ? raft::course::StudentProgress() : ui.progress);
+    workspace.Open(std::move(opened), Placement::kAlone, ui.progress, options.starts_afresh);
     return Done{};
 }
 

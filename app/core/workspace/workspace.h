@@ -153,10 +153,13 @@ class Workspace {
     void ReportLaterFailure(decltype(Opening::on_failure) report) {
         if (opening_) opening_->on_failure = std::move(report);
     }
-    // Like `Open`, for `script`. An unfinished lesson resumes where `progress` has it. For a
-    // damaged script it offers the valid prefix; an error becomes the notice.
+    // Like `Open`, for `script`. Unless it `starts_afresh`, an unfinished lesson resumes where
+    // `progress` has it, and a challenge with its latest attempt. For a damaged script it offers
+    // the valid prefix; an error becomes the notice.
     void Open(OpenedScript script, Placement placement = Placement::kAlone,
-              const raft::course::StudentProgress& progress = {});
+              const raft::course::StudentProgress& progress = {}, bool starts_afresh = false);
+    // If `next` is a challenge, queues the replay of the newest autosaved attempt at it, if any.
+    void QueueLatestAttempt(OpenRun& next);
     // The same for the script that `request` names.
     void Open(const views::OpenScenario& request, const raft::course::StudentProgress& progress);
     // Opens dropped files: a script, or a JSON trace, which may have one file per server. REQUIRES:

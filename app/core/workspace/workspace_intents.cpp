@@ -187,9 +187,9 @@ struct Workspace::IntentHandler {
         // On the same branch, Play would repeat the mistake.
         if (!lesson.Do(raft::sim::MakeBranch{run.history().UnusedBranchName()}).ok() || !mistake)
             return;
-        document.SetNotice(
-            {raft::FormatText(_("Undone: {step}"),
-                              {{"step", raft::explain::DescribeAction(mistake->command).text}})});
+        document.SetNotice({raft::FormatText(
+            _("Back before this: {step} Do something else first, or before time passes."),
+            {{"step", raft::explain::DescribeAction(mistake->command).text}})});
     }
 
     // ---- Opening ----

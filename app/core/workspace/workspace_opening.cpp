@@ -105,8 +105,36 @@ void Workspace::Load(OpenRun next, Placement placement) {
 
 // ---- Opening ----
 
+// Whether `attempt` fits `script`, which is a challenge. Its author may have reworded it since.
+static bool IsAttemptAt(const LoadedScript& attempt, const LoadedScript& script) {
+    constexpr auto kCommand = &raft::sim::Script::Line::command;
+    constexpr auto kCondition = &raft::course::Challenge::Goal::condition;
+    return attempt.challenge != nullptr &&
+           std::ranges::equal(attempt.challenge->start.lines, script.script.lines, {}, kCommand,
+                              kCommand) &&
+           std::ranges::equal(attempt.challenge->goals, script.challenge->goals, {}, kCondition,
+                              kCondition);
+}
+
+void Workspace::QueueLatestAttempt(OpenRun& next) {
+    const LoadedScript& script = next.run->script();
+    if (script.kind != RunKind::kChallenge) return;
+    SettleRun();  // The attempt may be on screen.
+    for (const AutosaveRecord& record : autosaves_.List()) {
+        if (record.origin_title.english() != script.title.english()) continue;
+        const auto autosave = autosaves_.Read(record.id);
+        if (!autosave.ok()) continue;
+        const OpenedScript opened = OpenAutosave(autosave.value(), autosaves_.PathOf(record.id));
+        const auto* const attempt = std::get_if<LoadedScript>(&opened);
+        if (attempt == nullptr || !IsAttemptAt(*attempt, script)) continue;
+        next.run->jobs().AppendAction(
+            [&run = *next.run, saved_run = attempt->script] { run.ReplaceHistory(saved_run); });
+        return AttachAutosave(next, record);
+    }
+}
+
 void Workspace::Open(OpenedScript opened, Placement placement,
-                     const raft::course::StudentProgress& progress) {
+                     const raft::course::StudentProgress& progress, bool starts_afresh) {
     if (const auto* error = std::get_if<Error>(&opened))
         return run().document().ReportFileError(error->message);
     if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
@@ -116,8 +144,10 @@ void Workspace::Open(OpenedScript opened, Placement placement,
     }
     OpenRun next = NewRun(std::get<LoadedScript>(std::move(opened)));
     const LoadedScript& script = next.run->script();
-    const auto left_at = RecordsAnswers(script.kind) ? PlaceIn(script, progress)
-                                                     : raft::course::StudentProgress::Place();
+    if (!starts_afresh) QueueLatestAttempt(next);
+    const auto left_at = RecordsAnswers(script.kind) && !starts_afresh
+                             ? PlaceIn(script, progress)
+                             : raft::course::StudentProgress::Place();
     if (left_at.page > 1) {
         next.run->lesson().lesson_runner().SetAnswers(left_at.answers);
         next.run->jobs().ResumeAt(next.run->ExistingPage(left_at.page));
@@ -236,7 +266,9 @@ void Workspace::Resize(std::uint32_t voter_count) {
 void Workspace::Restart() {
     const Run& old = script_run();
     LoadedScript script = old.script();
-    if (script.challenge != nullptr && script.kind != RunKind::kChallenge)
+    // Neither a saved attempt nor a run with another seed is the challenge as it was written.
+    if (script.challenge != nullptr && !script.challenge->link.empty() &&
+        (script.kind != RunKind::kChallenge || script.seed))
         script = LoadScript(script.challenge->link).value();
     if (IsNewCluster(script)) script = NewClusterLike(old, {old.cluster().initial_membership()});
     const bool plays = old.document().playback().playing() && script.challenge == nullptr;

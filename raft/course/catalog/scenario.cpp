@@ -35,7 +35,6 @@ void AppendContinuation(std::string& description, std::string_view line) {
 std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     if (!scenario.source_url.empty()) return {'T', 0};
     if (scenario.IsBuiltInLecture()) return {'L', 0};
-    if (scenario.challenge_number > 0) return {kChallengeTopicLetter, scenario.challenge_number};
     if (scenario.topic_and_misconception_codes.empty()) return {' ', 0};
     const std::string& main_key = scenario.topic_and_misconception_codes.front();
     if (const auto bug = sim::BugNamed(main_key)) return {'G', static_cast<int>(*bug)};
@@ -59,8 +58,6 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.opens_complete = *open == "complete";
     } else if (const auto lesson = AfterWord("lesson:", comment)) {
         scenario.lesson_number = *lesson;
-    } else if (const auto challenge = AfterWord("challenge:", comment)) {
-        scenario.challenge_number = sim::ParseExactNumber<int>(*challenge).value_or(0);
     } else if (const auto link = AfterWord(kAttemptField, comment)) {
         scenario.attempted_challenge_link = *link;
     } else if (const auto exercise = AfterWord("exercise:", comment)) {

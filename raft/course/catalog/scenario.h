@@ -15,7 +15,6 @@
 //     # topic: election          (lessons only: the topic under which the course lists it)
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
 //     # taught-in: 8             (an exercise or a challenge: the lesson that teaches its rule)
-//     # challenge: 3             (built-in challenges only: the number in their list)
 //     # attempt-at: #ID          (a saved run: the link to the challenge in which it was made)
 //     # core: yes                (only if it is on the core path)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
@@ -65,7 +64,6 @@ struct Scenario {
     std::string dock_view_id{};      // The view to open in the dock; empty for no change.
     bool opens_complete = false;     // "open: complete".
     std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
-    int challenge_number = 0;        // From 1; 0 if it is not a built-in challenge.
     std::string attempted_challenge_link{};
     bool is_exercise = false;
     bool is_example = false;         // Its slides are a tool's output, not a lecture.
@@ -123,7 +121,9 @@ struct Topic {
     MsgId title{};
     std::vector<std::size_t> scenario_indexes{};  // Indexes into the list passed to `TopicsOf`.
 };
+// A built-in challenge has a topic key such as "H3", which is its place among the challenges.
 constexpr char kChallengeTopicLetter = 'H';
+
 // Groups the scenarios that are not lessons by their first topic key, in teaching order. Those
 // with a source are grouped under 'T', and those named "lecture-..." under 'L'.
 [[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& scenarios);

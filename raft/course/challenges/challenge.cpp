@@ -52,14 +52,17 @@ std::optional<Challenge> ReadChallenge(const sim::Script& script) {
     return challenge;
 }
 
+bool IsCrashWithinInput(const sim::Command& command) {
+    const auto* const crash = Unscheduled(command).As<sim::Crash>();
+    return crash != nullptr && (crash->stage || crash->torn);
+}
+
 bool Challenge::Allows(std::string_view keyword) const {
     return std::ranges::count(allowed_keywords, keyword) > 0;
 }
 
 std::string Challenge::ForbiddenPartOf(const sim::Command& command) const {
-    // A crash in the middle of a disk write can shorten a log, which no rule of Raft does.
-    const auto* const crash = Unscheduled(command).As<sim::Crash>();
-    if (crash != nullptr && (crash->stage || crash->torn) && !Allows("disk")) return Print(*crash);
+    if (IsCrashWithinInput(command) && !Allows("disk")) return Print(command);
     return ForbiddenKeywordOf(command, allowed_keywords);
 }
 

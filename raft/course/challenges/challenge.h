@@ -43,6 +43,9 @@ struct Challenge {
 // Returns nullopt if `script` has no goal. REQUIRES: `ParseScript` has returned it.
 [[nodiscard]] std::optional<Challenge> ReadChallenge(const sim::Script& script);
 
+// Such a crash counts as a disk fault: it can shorten a log, which no rule of Raft does.
+[[nodiscard]] bool IsCrashWithinInput(const sim::Command& command);
+
 [[nodiscard]] bool MatchesRow(const sim::Cluster& cluster, const sim::Predicate& row);
 [[nodiscard]] bool MatchesTable(const sim::Cluster& cluster, const GoalTable& table);
 

@@ -30,6 +30,10 @@ auto MomentOf(const sim::Position& position) {
     return std::tuple(position.step_count, position.stage_count, position.at);
 }
 
+std::int64_t CompletedInputCount(const sim::Position& position) {
+    return static_cast<std::int64_t>(position.step_count) - (position.is_quiescent ? 0 : 1);
+}
+
 bool IsSameAction(const sim::HistoryAction& one, const sim::HistoryAction& other) {
     return MomentOf(one.position) == MomentOf(other.position) && one.command == other.command;
 }
@@ -56,6 +60,17 @@ bool HoldsSoon(sim::Cluster cluster, const Predicate& predicate) {
 bool WouldLast(const sim::Cluster& cluster, const GoalTable& table) {
     return table.empty() ||
            !HoldsSoon(cluster, [&](const auto& later) { return !MatchesTable(later, table); });
+}
+
+// REQUIRES: `goal` has not been met.
+LocalizedText ShortfallOf(const sim::Cluster& cluster, const Challenge::Goal& goal) {
+    for (const sim::Predicate& predicate : goal.condition.predicates) {
+        if (!cluster.Holds(predicate)) return DescribeActual(cluster.simulation(), predicate);
+    }
+    if (!MatchesTable(cluster, goal.table)) return _("a snapshot has replaced a part of a log");
+    if (!WouldLast(cluster, goal.table)) return _("the logs would change if time passed");
+    // Such as an event that came before the goal, or a time that has passed since the last input.
+    return _("the condition has not held at any step since this goal began");
 }
 
 }  // namespace
@@ -108,9 +123,14 @@ LocalizedText ChallengeJudge::WhyRefused(const sim::Command& command,
     const std::string part =
         command.Is<sim::MakeCluster>() ? "cluster" : challenge_->ForbiddenPartOf(command);
     if (!part.empty()) return NotAllowed(part);
-    if ((ChangesRun(command) || command.Is<sim::MakeBranch>()) && !StartIn(history))
+    const bool needs_start = ChangesRun(command) || command.Is<sim::MakeBranch>();
+    return needs_start && !StartIn(history) ? WhyNotBegun() : LocalizedText();
+}
+
+LocalizedText ChallengeJudge::WhyNotBegun() const {
+    if (start_error_.empty())
         return _("The challenge has not begun at this point. Step forward, or start over.");
-    return {};
+    return FormatText(_("This challenge cannot be played: {error}"), {{"error", start_error_}});
 }
 
 // ---- The replay ----
@@ -125,7 +145,9 @@ std::optional<DeadEnd> ChallengeJudge::FindDeadEnd(const sim::Cluster& cluster,
                                                    std::size_t goal_index) const {
     if (outcome.failure_feedback != nullptr) return DeadEnd{*outcome.failure_feedback};
     if (!can_prove_) return std::nullopt;
-    return ProveOutOfReach(cluster, challenge_->goals[goal_index].table);
+    std::optional<DeadEnd> proof = ProveOutOfReach(cluster, challenge_->goals[goal_index].table);
+    if (proof) proof->reason = sim::JoinSentences(_("Out of reach."), proof->reason);
+    return proof;
 }
 
 void ChallengeJudge::CheckGoals() {
@@ -155,20 +177,20 @@ void ChallengeJudge::CheckGoals() {
     replay.cluster.ClearEvents();
 }
 
+// It checks only after whole inputs, because a verdict must not depend on where the cursor has
+// been.
 void ChallengeJudge::ReplayTo(const sim::Position& target) {
     Replay& replay = *replay_;
-    while (replay.position < target && replay.standing().state == Standing::State::kOpen) {
-        if (replay.position.step_count + 1 < target.step_count ||
-            (replay.position.step_count < target.step_count && target.is_quiescent)) {
-            replay.cluster.StepEvent();
-        } else {
-            SimulateTo(replay.cluster, target);
-        }
+    if (target <= replay.position) return;
+    while (replay.standing().state == Standing::State::kOpen &&
+           CompletedInputCount(replay.position) < CompletedInputCount(target)) {
+        replay.cluster.StepEvent();
         replay.position = replay.cluster.position();
         replay.position.action_count = target.action_count;
         CheckGoals();
     }
-    replay.position = std::max(replay.position, target);
+    if (replay.standing().state == Standing::State::kOpen) SimulateTo(replay.cluster, target);
+    replay.position = target;
 }
 
 void ChallengeJudge::ReplayAction(const sim::HistoryAction& action) {
@@ -206,7 +228,8 @@ bool ChallengeJudge::FollowsReplay(Actions actions, const sim::Position& cursor)
 
 const Standing& ChallengeJudge::Judge(sim::History& history) {
     const std::optional<sim::Position> start = StartIn(history);
-    if (!start) return standing_ = {Standing::State::kOtherStart};
+    if (!start)
+        return standing_ = {.state = Standing::State::kOtherStart, .dead_end = {WhyNotBegun()}};
     const sim::Position cursor = history.position();
     const auto all_actions = ActionsTo(history, history.cursor());
     const Actions actions = std::span(all_actions).subspan(start->action_count);
@@ -226,22 +249,10 @@ const Standing& ChallengeJudge::Judge(sim::History& history) {
     const auto later = std::ranges::upper_bound(replay_->standings, cursor, {},
                                                 &std::pair<sim::Position, Standing>::first);
     standing_ = std::prev(later)->second;
-    if (standing_.state != Standing::State::kOpen) return standing_;
-    const Challenge::Goal& goal = challenge_->goals[standing_.met_goal_count];
-    const sim::Cluster& cluster = history.cluster();
-    standing_.is_fleeting = std::ranges::all_of(goal.condition.predicates,
-                                                [&](auto& one) { return cluster.Holds(one); }) &&
-                            MatchesTable(cluster, goal.table) && !WouldLast(cluster, goal.table);
+    if (standing_.state == Standing::State::kOpen)
+        standing_.shortfall =
+            ShortfallOf(history.cluster(), challenge_->goals[standing_.met_goal_count]);
     return standing_;
-}
-
-// ---- Explanations ----
-
-LocalizedText ChallengeJudge::DescribeShortfall() const {
-    if (const sim::Predicate* const unmet = replay_->watch.goal_watch().first_unmet_predicate())
-        return DescribeActual(replay_->cluster.simulation(), *unmet);
-    return replay_->is_fleeting ? _("the logs match only for a moment")
-                                : _("a snapshot has replaced a part of a log");
 }
 
 std::optional<sim::HistoryAction> ChallengeJudge::FindMistake(sim::History& history) const {

@@ -31,8 +31,8 @@ struct Standing {
     State state = State::kOpen;
     std::size_t met_goal_count = 0;  // A goal that was met stays met.
     std::size_t action_count = 0;    // Of the student, up to the cursor or the end of the attempt.
-    DeadEnd dead_end{};              // For `kLost`, and its reason for `kForbidden`.
-    bool is_fleeting = false;        // The goal's table holds now, but would not last.
+    DeadEnd dead_end{};              // Its reason explains each of the last three states.
+    LocalizedText shortfall{};       // For `kOpen`: what is missing, such as "S2's log is [1]".
 };
 
 class ChallengeJudge {
@@ -53,9 +53,6 @@ class ChallengeJudge {
     // Returns the standing at the cursor, which is valid until the next call. It replays only what
     // it has not seen, unless the cursor is on another path.
     const Standing& Judge(sim::History& history);
-    // Says what is missing, such as "S2's log is [1]". REQUIRES: this object has judged only the
-    // present cursor, as `kOpen`.
-    [[nodiscard]] LocalizedText DescribeShortfall() const;
     // Returns the last action before which it would have been safe to wait, if there is one.
     // REQUIRES: the last `Judge` was for this cursor, and has returned `kLost`.
     [[nodiscard]] std::optional<sim::HistoryAction> FindMistake(sim::History& history) const;
@@ -70,13 +67,14 @@ class ChallengeJudge {
         TaskWatch watch;                            // Of the current goal.
         // The table holds but would not last, which only an action can change.
         bool is_fleeting = false;
-        // Each change of the standing, but for its last two fields, and where it has happened.
+        // Each change of the standing, without its `shortfall`, and where it has happened.
         std::vector<std::pair<sim::Position, Standing>> standings{};
 
         [[nodiscard]] const Standing& standing() const { return standings.back().second; }
     };
     using Actions = std::span<const sim::HistoryAction* const>;
 
+    [[nodiscard]] LocalizedText WhyNotBegun() const;
     [[nodiscard]] TaskWatch WatchFor(std::size_t goal_index, const sim::Cluster& cluster) const;
     // Returns whether the path with `actions` to `cursor` is a part of `replay_`, or continues it.
     [[nodiscard]] bool FollowsReplay(Actions actions, const sim::Position& cursor) const;

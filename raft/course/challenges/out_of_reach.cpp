@@ -6,8 +6,6 @@
 #include <variant>
 
 #include "raft/base/text.h"
-#include "raft/sim/commands/fault_commands.h"
-#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::course {
@@ -25,9 +23,8 @@ bool IsPlainKeyword(std::string_view keyword) {
 }
 
 bool IsPlainAction(const sim::HistoryAction& action) {
-    const auto* const crash = action.command.As<sim::Crash>();
     return IsPlainKeyword(CommandSpecOf(action.command).keyword) &&
-           (crash == nullptr || (!crash->stage && !crash->torn));
+           !IsCrashWithinInput(action.command);
 }
 
 // ---- What is committed stays ----

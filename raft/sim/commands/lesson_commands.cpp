@@ -339,7 +339,8 @@ constexpr CommandSpec kChallengeGoalCommand{
         _("The lines before the first goal are the start. Only goal, hint, fail and done may "
           "follow.\nThe goals are met in order. Their log conditions are drawn as a table, and "
           "must last for 1s.\nallows applies to the whole challenge. Its default is timeout put "
-          "crash restart isolate\npartition cut heal drop delay. See run for CONDITION."),
+          "crash restart isolate\npartition cut heal drop delay. A crash at a stage, or a torn "
+          "one, also needs disk.\nSee run for CONDITION."),
     .forms = {Form<ChallengeGoalArguments>()},
 };
 

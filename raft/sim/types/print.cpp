@@ -189,7 +189,7 @@ std::string PrintEntries(const std::vector<Entry>& entries) {
 }
 
 // "[1:x=1 3]"
-static std::string PrintLogItems(const std::vector<LogItem>& items) {
+std::string PrintLogItems(const std::vector<LogItem>& items) {
     const auto print = [](const LogItem& item) {
         return item.entry ? PrintEntryWithClient(*item.entry) : std::to_string(item.term);
     };

@@ -31,9 +31,10 @@ namespace raft::sim {
 [[nodiscard]] std::string QuoteIfLikeServer(const std::string& text);
 // Like `QuoteIfNeeded`, but also quotes what `QuoteIfLikeServer` does.
 [[nodiscard]] std::string QuoteKeyOrValue(const std::string& value);
-[[nodiscard]] std::string PrintOperation(const Operation& operation);     // "put x 1"
-[[nodiscard]] std::string PrintEntry(const Entry& entry);                 // "1:x=1" "3:noop" "3"
-[[nodiscard]] std::string PrintEntryContent(const Entry& entry);          // "x=1" "noop" "?"
+[[nodiscard]] std::string PrintOperation(const Operation& operation);        // "put x 1"
+[[nodiscard]] std::string PrintEntry(const Entry& entry);                    // "1:x=1" "3:noop" "3"
+[[nodiscard]] std::string PrintLogItems(const std::vector<LogItem>& items);  // "[1 2:x=7]"
+[[nodiscard]] std::string PrintEntryContent(const Entry& entry);             // "x=1" "noop" "?"
 [[nodiscard]] std::string PrintEntryContent(const Operation& operation);  // "x=1", as in an entry.
 [[nodiscard]] std::string PrintEntryWithClient(const Entry& entry);       // "1:x=1@C1/7"
 [[nodiscard]] std::string PrintEntries(const std::vector<Entry>& entries);   // "[1:x=1 3:noop]"

@@ -14,7 +14,7 @@ marks() {
 
 marks lost-write.raft lost-write-honest.raft 'solved in 7 actions'
 marks lost-write.raft lost-write-moment.raft \
-    'not solved (goals met: 0 of 2): the logs match only for a moment'
+    'not solved (goals met: 0 of 2): the logs would change if time passed'
 marks lost-write.raft lost-write-skips-first-goal.raft 'not solved (goals met: 0 of 2)'
 marks vote-then-cut.raft vote-then-cut-mouse.raft 'solved in 12 actions'
 for name in mouse played-on; do
@@ -28,7 +28,7 @@ marks challenge-hidden-election hidden-election-other-start.raft 'refused: the r
 marks challenge-figure-6 figure-6-mouse.raft solved
 marks challenge-figure-6 figure-6-mouse-play.raft solved
 marks challenge-figure-6 figure-6-mouse-slip.raft \
-    'not solved (goals met: 0 of 1): The committed entry at index 5 has term 2'
+    'not solved (goals met: 0 of 1): Out of reach. The committed entry at index 5 has term 2'
 
 # The goals come from the lecturer's file, whatever a submission says.
 printf 'cluster 3\nhold election timers\ngoal "Elect S2." until leader S2\n' >homework.raft
@@ -42,6 +42,10 @@ marks homework.raft '#src=https://example.org/hw.raft&do=release+timers;1s' 'ref
 marks homework.raft '#do=cluster+3;hold+election+timers;timeout+S2;50ms' solved
 printf '\xEF\xBB\xBF https://example.org/raft/%s&do=timeout+S2;50ms\r\n\r\n' "$easier" >link.txt
 marks homework.raft link.txt solved
+printf 'Dear lecturer,\n%s&do=timeout+S2;\n50ms\n' "$easier" >mail.txt
+marks homework.raft mail.txt 'refused: the file has more than a link'
+printf 'cluster 3\nhold election timers\ntimeout S2\nrun 50ms\ngoto 1ms\ncrash S2\n' >what-if.raft
+marks homework.raft what-if.raft 'solved in 1 action'
 
 # A damaged submission stops nothing else, and cannot add a line.
 head -c 2000 "$program" >binary.raft

@@ -120,7 +120,7 @@ TEST_CASE("start page: a chapter shows the progress, and opens a lesson by click
     CHECK(start.ShowsText("Core 1. A first election"));
     start.ui.progress.completed_ids = {"first"};
     // Past the buttons, the links, the search field and the first lesson.
-    for (int i = 0; i < 10; ++i) start.Press(ImGuiKey_DownArrow);
+    for (int i = 0; i < 11; ++i) start.Press(ImGuiKey_DownArrow);
     CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     CHECK(start.place().screen == Screen::kRun);

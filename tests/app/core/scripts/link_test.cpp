@@ -215,6 +215,12 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
             const std::string text = CheckLinkHere(workspace);
             // The clock of each further cluster begins at 0 again.
             if (workspace.run().document().start() != first_cluster) continue;
+            // A challenge's link spells out what has happened since its start.
+            if (auto& judge = workspace.run().document().judge();
+                judge && judge->StartIn(workspace.run().history())) {
+                CHECK(text.starts_with("#" + scenario.id + "&do="));
+                continue;
+            }
             CHECK(text == "#" + scenario.id + "&at=" +
                               raft::sim::PrintDuration(workspace.saved_run().cluster().now()));
         }

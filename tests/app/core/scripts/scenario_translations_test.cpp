@@ -32,6 +32,11 @@ std::vector<Say> SaidIn(const raft::course::Scenario& scenario) {
     for (const auto& line : loaded.value().script.lines) {
         if (const auto* say = line.command.As<Say>()) said.push_back(*say);
     }
+    if (loaded.value().challenge == nullptr) return said;
+    for (const raft::course::Challenge::Goal& goal : loaded.value().challenge->goals) {
+        said.insert(said.end(), {Say{goal.text}, Say{goal.feedback}});
+        for (const raft::LocalizedText& hint : goal.hints) said.push_back({hint});
+    }
     return said;
 }
 

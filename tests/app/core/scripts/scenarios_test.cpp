@@ -96,7 +96,7 @@ void CheckGivenStates(const std::vector<Script::Line>& lines) {
 }  // namespace
 
 TEST_CASE("scenarios: each has a title, a description and rows of the coverage table") {
-    const std::regex row("[A-F][0-9]+|[a-z-]+");
+    const std::regex row("[A-FH][0-9]+|[a-z-]+");
     const std::regex row_or_belief("[A-FM][0-9]+|[a-z-]+");
     REQUIRE_FALSE(core::Scenarios().empty());
     CHECK(core::Scenarios().front().id == core::kDefaultScenario);
@@ -148,6 +148,7 @@ TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconcep
     std::set<std::string> taught;
     std::set<std::string> wanted;
     for (const raft::course::Scenario& scenario : core::Scenarios()) {
+        if (!scenario.taught_in_lesson.empty()) continue;  // A challenge names its lesson itself.
         auto& rows = scenario.lesson_number.empty() ? wanted : taught;
         rows.insert(scenario.topic_and_misconception_codes.begin(),
                     scenario.topic_and_misconception_codes.end());
@@ -285,7 +286,7 @@ TEST_CASE("scenarios: the chapters list each demonstration once, in topic order"
             last = row;
         }
     }
-    CHECK(letters == "ABCDEFGTL");
+    CHECK(letters == "ABCDEFGTHL");
     std::sort(seen.begin(), seen.end());
     std::vector<std::size_t> each;
     for (std::size_t i = 0; i < all.size(); ++i) {

@@ -24,7 +24,8 @@ const std::map<std::string, std::string> kChallengeSolutions = {
     {"challenge-crashed-followers", "crash S5; put x 1 to S1; crash S3; crash S4; put x 2 to S1"},
     {"challenge-lone-entry",
      "isolate S1; put x 2 to S1; crash S1; timeout S2; put x 3 to S2 as C2; restart S1; heal"},
-    {"challenge-split-vote", "timeout S1, timeout S2, timeout S3, timeout S4; timeout S5"},
+    {"challenge-split-vote",
+     "timeout S1, timeout S2, timeout S3, timeout S4; timeout S5; put x 1 to S5"},
     {"challenge-log-repair",
      "partition {S1 S2} {S3 S4 S5}; put x 2 to S1; put x 3 to S1 as C2; timeout S3; "
      "put x 4 to S3 as C3; heal"},
@@ -102,7 +103,7 @@ void CheckHalfDoneHomework(core::Workspace& workspace) {
 TEST_CASE("challenges: each built-in one is solved by its solution, and not by waiting") {
     std::size_t count = 0;
     for (const core::Scenario& scenario : core::Scenarios()) {
-        if (scenario.challenge_number == 0) continue;
+        if (!scenario.id.starts_with("challenge-")) continue;
         CAPTURE(scenario.id);
         count += 1;
         core::Workspace workspace = WindowWith(core::LoadBuiltin(scenario.id).value());
@@ -123,6 +124,21 @@ TEST_CASE("challenges: each built-in one is solved by its solution, and not by w
     CHECK(count == kChallengeSolutions.size());
 }
 
+TEST_CASE("challenges: a run that does not do what the text asks is no solution") {
+    const std::map<std::string, std::string> near_misses = {
+        {"challenge-split-vote",
+         "timeout S1; isolate S1; timeout S2, timeout S3, timeout S4, timeout S5"},
+        {"challenge-crashed-followers",
+         "crash S5; put x 1 to S1; partition {S1 S2} {S3 S4 S5}; put x 2 to S1; crash S1; crash "
+         "S2"},
+        {"challenge-lone-entry", "put x 2 to S1 at-once, crash S1; timeout S2; restart S1"}};
+    for (const auto& near_miss : near_misses) {
+        CAPTURE(near_miss.first);
+        core::Workspace workspace = WindowWith(core::LoadBuiltin(near_miss.first).value());
+        CHECK(PlayChallenge(workspace, near_miss.second).met_goal_count == 1);
+    }
+}
+
 TEST_CASE("challenges: what one does not allow is refused, however it is asked for") {
     core::Workspace workspace = WindowWith(ScriptOf(kHomework));
     const std::string start = StateOf(workspace.run().cluster());
@@ -136,8 +152,7 @@ TEST_CASE("challenges: what one does not allow is refused, however it is asked f
     }
     workspace.Apply(views::ResizeCluster{5});
     CHECK(StateOf(workspace.run().cluster()) == start);
-    CHECK(PlayChallenge(workspace, "crash S3; back 3; goto end; undo; redo")
-              .action_count == 1);
+    CHECK(PlayChallenge(workspace, "crash S3; back 3; goto end; undo; redo").action_count == 1);
 }
 
 TEST_CASE("challenges: an attempt comes back as one, from a file, an autosave and a reload") {
@@ -161,6 +176,13 @@ TEST_CASE("challenges: an attempt comes back as one, from a file, an autosave an
     SUBCASE("reload") {
         core::Restore(core::ParseResumePoint(point), second, ui, {});
     }
+    SUBCASE("the challenge itself, reworded") {
+        second.Open(ScriptOf(raft::ReplaceAll(kHomework, "behind", "out")));
+    }
+    SUBCASE("the challenge's own link") {
+        const std::string link = core::FormatLink({.embedded_script = kHomework});
+        REQUIRE(core::OpenLink(second, ui, link, {.is_for_student = true}).ok());
+    }
     SUBCASE("link") {
         REQUIRE(core::OpenLink(second, ui, FormatLink(LinkToCurrentState(first.run()).value()), {})
                     .ok());
@@ -168,11 +190,23 @@ TEST_CASE("challenges: an attempt comes back as one, from a file, an autosave an
     CheckHalfDoneHomework(second);
 }
 
+TEST_CASE("challenges: an attempt is not resumed in a challenge with another start or goal") {
+    core::Workspace workspace = WindowWith(ScriptOf(kHomework));
+    PlayChallenge(workspace, "crash S3");
+    for (const auto& [from, to] : {std::pair{"seed 4", "seed 5"}, {"log S3", "log S2"}}) {
+        workspace.Open(ScriptOf(raft::ReplaceAll(kHomework, from, to)));
+        CHECK(StandingOf(workspace).state == Standing::State::kOpen);
+        CHECK(StandingOf(workspace).action_count == 0);
+    }
+    workspace.Open(ScriptOf(kHomework));
+    CHECK(StandingOf(workspace).action_count == 1);
+}
+
 TEST_CASE("challenges: the way back leads to before the mistake, which Play does not repeat") {
     core::Workspace workspace = WindowWith(ScriptOf(kHomework));
     CHECK(PlayChallenge(workspace, "put x 1 to S1; crash S2").state == Standing::State::kLost);
     workspace.Apply(views::GoBackToMistake{});
-    CHECK(workspace.run().document().notice().text.english().starts_with("Undone: "));
+    CHECK(workspace.run().document().notice().text.english().starts_with("Back before"));
     CHECK(PlayChallenge(workspace, "run 1s").action_count == 0);
     CHECK(PlayChallenge(workspace, "crash S3; put x 1 to S1").state == Standing::State::kSolved);
 }

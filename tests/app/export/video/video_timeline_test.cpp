@@ -294,7 +294,9 @@ TEST_CASE("video: every lesson and scenario plays to its end, narrated and at au
     for (const raft::course::Scenario& scenario : core::Scenarios()) {
         CAPTURE(scenario.id);
         const auto script = core::LoadScript(scenario.id).value();
-        CHECK_FALSE(Play(script, {.narrated = true, .fps = 1}).empty());
+        // A challenge has no pages.
+        if (script.challenge == nullptr)
+            CHECK_FALSE(Play(script, {.narrated = true, .fps = 1}).empty());
         core::Workspace finished(script);
         finished.run().document().FinishScript();
         if (!scenario.lesson_number.empty() || finished.run().cluster().now() == 0) continue;

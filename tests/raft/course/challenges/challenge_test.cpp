@@ -151,7 +151,7 @@ TEST_CASE("challenges: each proof says why the table is out of reach") {
     const auto reason = [](const std::string& table, const std::string& actions) {
         Attempt attempt = AttemptAt(table);
         CHECK(attempt.After("timeout S1; run 50ms").state == State::kOpen);
-        return attempt.After(actions).dead_end.reason.english();
+        return ReplaceAll(attempt.After(actions).dead_end.reason.english(), "Out of reach. ", "");
     };
     const std::string write = "put x 1 to S1 at-once; ";
     CHECK(reason("log S2 [2]", write + "run 100ms") ==
@@ -197,7 +197,8 @@ TEST_CASE("challenges: a table counts only if it lasts, and a goal that was met 
     Attempt attempt(kThreeServers + std::string("goal \"A.\" until log S1 [1] and log S2 []; "
                                                 "goal \"B.\" until log S2 [1]"));
     const Standing written = attempt.After("timeout S1; run 50ms; put x 1 to S1 at-once");
-    CHECK((written.met_goal_count == 0 && written.is_fleeting));
+    CHECK(written.met_goal_count == 0);
+    CHECK(written.shortfall.english() == "the logs would change if time passed");
     CHECK(attempt.After("isolate S1").met_goal_count == 1);
     CHECK(attempt.After("heal; run 200ms; put x 2 to S1; run 200ms").state == State::kSolved);
     CHECK(attempt.After("goto 51ms").met_goal_count == 1);
@@ -229,14 +230,16 @@ TEST_CASE("challenges: the mistake is the last action before which waiting was s
 }
 
 TEST_CASE("challenges: a judge that has followed a run agrees with a new one") {
-    for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+    for (std::uint32_t seed = 1; seed <= 120; ++seed) {
         CAPTURE(seed);
         std::mt19937 random(seed);
-        Attempt attempt(kThreeServers +
-                        std::string("goal \"A.\" until log S1 [1]; goal \"B.\" until answered; "
-                                    "goal \"C.\" until log S2 [1 2]"));
+        // The last two can hold between two inputs, or in the middle of one.
+        const char* const goals[] = {"log S1 [1]; goal \"B.\" until answered", "log S2 [1 2]",
+                                     "waiting 5ms", "S1 term 1 and not S1 voted S1 and idle"};
+        Attempt attempt = AttemptAt(goals[seed % std::size(goals)]);
         for (int i = 0; i < 60; ++i) {
-            const char* const moves[] = {"run 7ms", "run 40ms", "step 3", "back 9", "goto end"};
+            const char* const moves[] = {"run 3ms",      "run 40ms", "step 3",
+                                         "step stage 2", "back 9",   "goto end"};
             const auto parsed =
                 sim::ParseLine(random() % 2 == 0 ? moves[random() % std::size(moves)]
                                                  : RandomLine(random, attempt.history.cluster()));
@@ -251,6 +254,20 @@ TEST_CASE("challenges: a judge that has followed a run agrees with a new one") {
             CHECK(followed.action_count == fresh.action_count);
         }
     }
+}
+
+TEST_CASE("challenges: a goal is not met between two inputs, where marking would not look") {
+    Attempt attempt = AttemptAt("waiting 25ms");
+    CHECK(attempt.After("timeout S1; run 100ms; put x 1 to S1; run 26ms; expect waiting 25ms")
+              .state == State::kOpen);
+}
+
+TEST_CASE("challenges: a start that fails is reported") {
+    ChallengeJudge judge(std::make_shared<const Challenge>(
+        *ReadChallenge(ScriptOf("restart S1; goal \"Go.\" until leader"))));
+    sim::History history;
+    CHECK(judge.Judge(history).dead_end.reason.english().starts_with(
+        "This challenge cannot be played: line 1"));
 }
 
 TEST_CASE("challenges: no action is accepted before the end of the start") {
