@@ -192,7 +192,7 @@ Message MessageOf(const View& view, const GoalState& state) {
     // The ticks alone would suggest that nothing is missing.
     if (!goal.table.empty() && raft::course::MatchesTable(view.cluster, goal.table))
         return {raft::FormatText(_("Not yet: {why}."), {{"why", standing.shortfall}}), Ink::kText};
-    if (standing.action_count > 0) return {};
+    if (standing.action_count > 0 || view.ui.layout.is_presentation) return {};
     const MsgId how_to_act =
         view.ui.is_touch_input
             ? _("Tap a server to act on it. Time stands still until Play or Step.")

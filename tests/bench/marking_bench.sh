@@ -14,7 +14,7 @@ trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 for i in $(seq -w 1200); do
     # The first write follows the election, so the wait is full of heartbeats.
-    sed "0,/^put /s//run $((10#$i * 499 % 60000 + 1))ms\n&/" "$solution" >"$i.raft"
+    sed "0,/^put /s//run $((10#$i * 24989 % 60000 + 1))ms\n&/" "$solution" >"$i.raft"
     actions=$(sed '1,/^hold election timers/d; s/ /+/g; s/{/%7B/g; s/}/%7D/g' "$i.raft" | paste -sd ';')
     echo "#challenge-figure-6&do=$actions" >"$i.txt"
 done

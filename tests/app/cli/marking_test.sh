@@ -22,7 +22,7 @@ for name in mouse played-on; do
 done
 for pair in break:break edit:edit given:given option:set snapshot:snapshot; do
     marks challenge-hidden-election "hidden-election-${pair%:*}.raft" \
-        "refused: This challenge does not allow “${pair#*:}”."
+        'refused: This challenge does not allow “'"${pair#*:}"'”.'
 done
 marks challenge-hidden-election hidden-election-other-start.raft 'refused: the run does not begin'
 marks challenge-figure-6 figure-6-mouse.raft solved
