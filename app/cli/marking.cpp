@@ -81,6 +81,10 @@ Verdict VerdictOn(const std::string& source, const core::LoadedScript& challenge
     auto history = Replay(submission.value().script);
     if (!history.ok()) return {.reason = history.error()};
     const Standing standing = JudgeAllBranches(history.value(), judge);
+    const auto& attempted = submission.value().challenge;
+    if (standing.state != Standing::State::kSolved && attempted != nullptr &&
+        !attempted->HasSameGoals(judge.challenge()))
+        return {.reason = _("it is an attempt at a challenge with other goals")};
     Verdict verdict{Verdict::Kind::kRefused, standing.dead_end.reason, standing.met_goal_count,
                     standing.action_count};
     switch (standing.state) {

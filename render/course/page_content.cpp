@@ -385,6 +385,8 @@ class PageWriter {
             link("###tell-skip", _("Show solution"), PageRequest{Navigation::kNext});
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), PageRequest{Navigation::kHint});
+            // Before the links that an action adds, so that Reset never takes the place of Pause.
+            AddPlaybackLinks(links);
             if (!narration_.task_is_untouched && !(narrow && narration_.task_has_actions))
                 link("###tell-again", _("Reset"), PageRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
@@ -392,7 +394,6 @@ class PageWriter {
             if (narration_.task_is_rewound)
                 link("###tell-redo", _("Restore my attempt"),
                      raft::sim::Command(raft::sim::Redo{}));
-            AddPlaybackLinks(links);
         } else if (narration_.state == State::kTaskDone) {
             link("###tell-again",
                  narration_.solution_was_shown ? _("Try it yourself") : _("Try another way"),

@@ -105,15 +105,13 @@ void Workspace::Load(OpenRun next, Placement placement) {
 
 // ---- Opening ----
 
-// Whether `attempt` fits `script`, which is a challenge. Its author may have reworded it since.
+// Whether `attempt` fits `script`, which is a challenge.
 static bool IsAttemptAt(const LoadedScript& attempt, const LoadedScript& script) {
     constexpr auto kCommand = &raft::sim::Script::Line::command;
-    constexpr auto kCondition = &raft::course::Challenge::Goal::condition;
     return attempt.challenge != nullptr &&
            std::ranges::equal(attempt.challenge->start.lines, script.script.lines, {}, kCommand,
                               kCommand) &&
-           std::ranges::equal(attempt.challenge->goals, script.challenge->goals, {}, kCondition,
-                              kCondition);
+           attempt.challenge->HasSameGoals(*script.challenge);
 }
 
 void Workspace::QueueLatestAttempt(OpenRun& next) {
@@ -274,6 +272,12 @@ void Workspace::Restart() {
     const bool plays = old.document().playback().playing() && script.challenge == nullptr;
     OpenRun next = NewRun(std::move(script));
     plays ? next.run->document().Play() : next.run->document().Pause();
+    if (old.script().challenge != nullptr && old.document().has_actions()) {
+        next.run->jobs().AppendAction([&document = next.run->document()] {
+            document.MarkAsOwn();  // It is now the latest attempt, which a later visit resumes.
+            document.SetNotice({_("Your earlier attempt is in Menu > Recent work.")});
+        });
+    }
     Load(std::move(next), Placement::kInPlace);
 }
 

@@ -61,6 +61,10 @@ bool Challenge::Allows(std::string_view keyword) const {
     return std::ranges::count(allowed_keywords, keyword) > 0;
 }
 
+bool Challenge::HasSameGoals(const Challenge& other) const {
+    return std::ranges::equal(goals, other.goals, {}, &Goal::condition, &Goal::condition);
+}
+
 std::string Challenge::ForbiddenPartOf(const sim::Command& command) const {
     if (IsCrashWithinInput(command) && !Allows("disk")) return Print(command);
     return ForbiddenKeywordOf(command, allowed_keywords);

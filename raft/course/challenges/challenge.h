@@ -36,6 +36,8 @@ struct Challenge {
     std::string link{};
 
     [[nodiscard]] bool Allows(std::string_view keyword) const;
+    // Compares only the conditions, since an author may reword a challenge.
+    [[nodiscard]] bool HasSameGoals(const Challenge& other) const;
     // Returns what `command` uses although it is not allowed, such as "snapshot", or "".
     [[nodiscard]] std::string ForbiddenPartOf(const sim::Command& command) const;
 };

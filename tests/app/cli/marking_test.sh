@@ -34,9 +34,10 @@ marks challenge-figure-6 figure-6-mouse-slip.raft \
 printf 'cluster 3\nhold election timers\ngoal "Elect S2." until leader S2\n' >homework.raft
 sed 's/leader S2/leader/' homework.raft >easier.raft
 easier=$("$program" link easier.raft)
-marks homework.raft "$easier&do=timeout+S1;50ms" 'not solved (goals met: 0 of 1): S1 is the leader'
+marks homework.raft "$easier&do=timeout+S1;50ms" 'refused: it is an attempt at a challenge with'
+marks easier.raft "$easier&do=timeout+S1;1ms" 'not solved (goals met: 0 of 1): there is no leader'
 marks homework.raft "$easier&do=timeout+S2;50ms" 'solved in 1 action'
-marks homework.raft easier.raft 'not solved'
+marks homework.raft homework.raft 'not solved'
 marks homework.raft '#src=https://example.org/hw.raft&do=timeout+S2;50ms' 'solved in 1 action'
 marks homework.raft '#src=https://example.org/hw.raft&do=release+timers;1s' 'refused: '
 marks homework.raft '#do=cluster+3;hold+election+timers;timeout+S2;50ms' solved

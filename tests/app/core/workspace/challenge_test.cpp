@@ -200,6 +200,10 @@ TEST_CASE("challenges: an attempt is not resumed in a challenge with another sta
     }
     workspace.Open(ScriptOf(kHomework));
     CHECK(StandingOf(workspace).action_count == 1);
+    // Nor is one that was given up.
+    workspace.Apply(views::Restart{});
+    workspace.Open(ScriptOf(kHomework));
+    CHECK(StandingOf(workspace).action_count == 0);
 }
 
 TEST_CASE("challenges: the way back leads to before the mistake, which Play does not repeat") {
