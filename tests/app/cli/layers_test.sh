@@ -17,6 +17,11 @@ for path in "${scenarios[@]}"; do
     name=$(basename "$path" .raft)
     "$program" run "$name" --rounds --lang en >captions.en || fail "$name fails"
     "$program" run "$name" --rounds --lang zh >captions.zh || fail "$name fails in Chinese"
+    # Nothing need happen in the start of a challenge, so its text is the verdict on that start.
+    if [[ $name == challenge-* ]]; then
+        for language in en zh; do "$program" run "$name" "$path" --lang $language >captions.$language; done
+        contains captions.en 'not solved (goals met: 0 of'
+    fi
     ! cmp -s captions.en captions.zh || fail "$name has no captions, or no Chinese ones"
 done
 printf 'run until leader\nexpect no leader\n' | "$program" run - >/dev/null 2>&1
