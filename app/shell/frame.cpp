@@ -51,7 +51,8 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
         };
         ImGui::GetForegroundDrawList()->AddCallback(capture, const_cast<Platform*>(&platform));
     }
-    if (views::DrawRecordingIndicator({theme, fonts}, ui))
+    // A browser records the whole canvas, so there the page shows the indicator.
+    if (platform.capture_frame && views::DrawRecordingIndicator({theme, fonts}, ui))
         intents.emplace_back(views::RecordVideo{.starts = false});
     // The commands of one frame come from one gesture, such as a drag across several links. A long
     // command defers the rest to later frames.

@@ -785,22 +785,39 @@ const page = {
   },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
-  beginRecording() {
-    const kind = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4'].find(
-        one => window.MediaRecorder?.isTypeSupported(one));
+  beginRecording(indicatorText) {
+    const kind = recordingKind();
     if (!kind || !canvas.captureStream) return false;
-    const parts = [];
+    const indicator = recordingIndicator(indicatorText);
     recorder = new MediaRecorder(canvas.captureStream(30), {mimeType: kind});
-    recorder.ondataavailable = event => parts.push(event.data);
-    recorder.onstop = () => download(recorder.name, new Blob(parts, {type: kind}));
-    recorder.start(1000);
+    recorder.ondataavailable = ({data, target}) => download(target.name, data);
+    recorder.onstop = () => indicator.remove();
+    // Without time slices, the browser has the whole file, and so can write its duration.
+    recorder.start();
     return true;
   },
+  recordsMp4: () => recordingKind() === 'video/mp4',
   endRecording(name) {
     recorder.name = name;
     recorder.stop();
   },
 };
+
+function recordingKind() {
+  return ['video/webm;codecs=vp9', 'video/webm', 'video/mp4'].find(
+      one => window.MediaRecorder?.isTypeSupported(one));
+}
+
+// Adds the button that stops a recording. It lies above the canvas, and so is not in the video.
+function recordingIndicator(text) {
+  const button = Object.assign(document.createElement('button'), {id: 'recording', textContent: text});
+  button.onclick = () => {
+    for (const down of [1, 0]) call('key', 'F9', 'F9', down, 0, 0);
+    wake();
+    canvas.focus({preventScroll: true});
+  };
+  return document.body.appendChild(button);
+}
 
 function download(name, blob) {
   const link = document.createElement('a');

@@ -1,5 +1,5 @@
 // Saves figures and videos in the web build. The browser rasterizes the SVG to produce a
-// PNG, and records the canvas as WebM.
+// PNG, and records the canvas as WebM or MP4.
 
 #include "app/web/web_platform.h"
 
@@ -15,6 +15,7 @@
 #include "app/export/figures/figure.h"
 #include "app/export/figures/slides.h"
 #include "app/os/files.h"
+#include "render/screen/screen.h"
 
 namespace app::web {
 
@@ -29,7 +30,9 @@ EM_JS(bool, HasDocumentation, (),
       { return !!globalThis.document ?.querySelector('link[rel=help]'); });
 EM_JS(void, OpenDocumentation, (), { open(document.querySelector('link[rel=help]').href); });
 // `BeginCanvasRecording` returns false if the browser cannot record.
-EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginRecording(); });
+EM_JS(bool, BeginCanvasRecording, (const char* indicator),
+      { return Module.page.beginRecording(UTF8ToString(indicator)); });
+EM_JS(bool, RecordsMp4, (), { return Module.page.recordsMp4(); });
 EM_JS(void, EndCanvasRecording, (const char* name),
       { Module.page.endRecording(UTF8ToString(name)); });
 
@@ -78,12 +81,13 @@ Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& pa
 
 void RecordCanvas(const core::Run& run, views::UiState& ui, views::RecordVideo request) {
     if (!request.starts) {
-        const std::string path = core::UnusedPath(run.script().title.english(), "", ".webm");
+        const std::string path =
+            core::UnusedPath(run.script().title.english(), "", RecordsMp4() ? ".mp4" : ".webm");
         EndCanvasRecording(path.c_str());
         ui.recording_state = views::Recording::kOff;
         ui.toast_text =
             raft::FormatText(_("Saved as {path}"), {{"path", path}}).In(ui.settings.language);
-    } else if (BeginCanvasRecording()) {
+    } else if (BeginCanvasRecording(views::RecordingText(ui.settings.language).c_str())) {
         ui.recording_state = views::Recording::kOn;
     } else {
         ui.toast_text = _("This browser cannot record video. Use the desktop app instead.")

@@ -191,7 +191,7 @@ void SafetyMonitor::CheckCompleteness(const Node& leader) {
                                      ? NameOf(id)
                                      : NameOf(id.index, committed_log_.At(id.index))},
                        {"earlier", earlier_mark->term}}),
-           EventOfCommit(id.index));
+           EventOfCommit(id.index), id.index);
 }
 
 void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& change) {
@@ -221,7 +221,8 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
         if (other == nullptr || other == &node || other->log().last_index() < first) continue;
         const Index index = FirstMismatch(log, other->log(), first, last);
         if (index == 0) continue;
-        return Report(Property::kLogMatching, node.id(), DescribeMismatch(node, *other, index), 0);
+        return Report(Property::kLogMatching, node.id(), DescribeMismatch(node, *other, index), 0,
+                      log.At(index) != other->log().At(index) ? index : index - 1);
     }
 }
 
@@ -316,7 +317,7 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
                            {"entry", Contrast(index, entry, committed_entry)},
                            {"first", PrintServer(FirstToCommit(index))},
                            {"other", Contrast(index, committed_entry, entry)}}),
-               EventOfCommit(index));
+               EventOfCommit(index), index);
         return false;
     }
     if (index != committed_log_.last_index() + 1) {
@@ -339,7 +340,7 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
                            {"applied", Contrast(index, early_apply.entry, entry)},
                            {"server", PrintServer(context.node.id())},
                            {"entry", Contrast(index, entry, early_apply.entry)}}),
-               early_apply.event_id);
+               early_apply.event_id, index);
     }
     return true;
 }
@@ -356,7 +357,7 @@ void SafetyMonitor::CheckInstalled(const EventContext& context, Index index) {
                     {"last", NameOf(last_included)},
                     {"first", PrintServer(FirstToCommit(index))},
                     {"other", NameOf(EntryId{*committed_term, index})}}),
-        EventOfCommit(index));
+        EventOfCommit(index), index);
 }
 
 void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
@@ -374,7 +375,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
                            {"entry", Contrast(own_index, entry, committed_log_.At(index))},
                            {"first", PrintServer(FirstToCommit(index))},
                            {"other", Contrast(index, committed_log_.At(index), entry)}}),
-               EventOfCommit(index));
+               EventOfCommit(index), index);
     }
     for (const EarlyApply& early_apply : early_applies_) {
         if (early_apply.index != index || early_apply.server == server ||
@@ -386,7 +387,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
                            {"entry", Contrast(own_index, entry, early_apply.entry)},
                            {"early", PrintServer(early_apply.server)},
                            {"other", Contrast(early_apply.log_index, early_apply.entry, entry)}}),
-               early_apply.event_id);
+               early_apply.event_id, index);
     }
     if (early_applies_.size() >= kEarlyAppliesMax) {
         const std::span dropped(early_applies_.data(), kEarlyAppliesMax / 2);
@@ -441,7 +442,7 @@ std::uint64_t SafetyMonitor::EventOfCommit(Index index) const {
 }
 
 void SafetyMonitor::Report(Property property, NodeId server, LocalizedText detail,
-                           std::uint64_t conflicting_event) {
+                           std::uint64_t conflicting_event, Index index) {
     const bool is_duplicate =
         std::any_of(violations_.begin(), violations_.end(), [&](const Violation& violation) {
             return violation.property == property && violation.server == server &&
@@ -453,7 +454,7 @@ void SafetyMonitor::Report(Property property, NodeId server, LocalizedText detai
         ++surplus_count_;
         return;
     }
-    violations_.push_back({property, server, std::move(detail), conflicting_event});
+    violations_.push_back({property, server, std::move(detail), conflicting_event, index});
 }
 
 void SafetyMonitor::ReportUnchecked(Property property, LocalizedText reason) {

@@ -51,6 +51,7 @@ struct Violation {
     LocalizedText detail{};  // One sentence that says which servers conflict, and about what.
     // The caller's id of the earlier event that this one conflicts with, or 0 if unknown.
     std::uint64_t conflicting_event = 0;
+    Index index = 0;  // At which `detail` says that logs differ, or 0 if it is about no entry.
 
     bool operator==(const Violation&) const = default;
 };
@@ -77,7 +78,7 @@ class SafetyMonitor {
                                std::uint64_t conflicting_event);
     // Records a violation. Ignores a duplicate, and any beyond the limit of `violations()`.
     void Report(Property property, NodeId server, LocalizedText detail,
-                std::uint64_t conflicting_event);
+                std::uint64_t conflicting_event, Index index = 0);
 
     // Records that a violation of `property` may have gone unseen. Only the first reason is kept.
     void ReportUnchecked(Property property, LocalizedText reason);

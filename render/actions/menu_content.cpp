@@ -297,9 +297,12 @@ void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& in_
         _("Deliver now"), sim::Deliver{selector},
         is_cut ? _("The link is cut.") : Unless(!receiver_is_down, _("The receiver has crashed.")));
     menu.Add(_("Drop"), sim::Drop{selector});
-    menu.Add(
-        _("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
-        Unless(in_flight_message.arrival_time().has_value(), _("It has no scheduled arrival.")));
+    const MsgId why_no_delay =
+        Unless(in_flight_message.arrival_time().has_value(), _("It has no scheduled arrival."));
+    menu.Add(_("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond}, why_no_delay);
+    menu.Add(_("Delay by 1 s, and let others pass"),
+             sim::Delay{.selector = selector, .duration = sim::kSecond, .reorders = true},
+             why_no_delay);
     menu.Add(_("Duplicate"), sim::Duplicate{selector});
     if (in_flight_message.held) {
         menu.Add(kReleaseHeld, sim::Release{});
@@ -725,18 +728,32 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
     return menu;
 }
 
-// Keeps the rows of `submenu`, in their groups, and adds the row that leads to the rare faults.
-void KeepRowsOf(const View& view, Submenu submenu, Menu& menu) {
+// Whether `row` of a server's menu is one that a lecturer needs in every class.
+bool IsNeededInClass(const MenuRow& row) {
+    const auto* const command = row.intent.As<sim::Command>();
+    if (command == nullptr || row.is_rare_fault) return false;
+    if (const auto* const heal = command->As<sim::Heal>()) return *heal == sim::Heal{};
+    if (const auto* const put = command->As<sim::ClientCommand>()) return put->operation.size == 0;
+    return command->Is<sim::Crash, sim::Restart, sim::Resume, sim::FireTimeout>() ||
+           (command->Is<sim::Isolate>() && row.disabled_reason.empty());
+}
+
+// Keeps the rows of `submenu`, in their groups, and adds the row that leads to the others. Those
+// are the rare faults or, if the menu `is_brief`, all that are not needed in class.
+void KeepRowsOf(const View& view, Submenu submenu, bool is_brief, Menu& menu) {
     std::vector<MenuRow> all_rows = std::exchange(menu.rows, {});
     bool begins_group = false;
     for (MenuRow& row : all_rows) {
         begins_group = begins_group || row.has_separator;
-        if (row.is_rare_fault != (submenu == Submenu::kFaults)) continue;
+        const bool is_rare = is_brief ? !IsNeededInClass(row) : row.is_rare_fault;
+        if (is_rare != (submenu == Submenu::kFaults)) continue;
         row.has_separator = std::exchange(begins_group, false) && !menu.rows.empty();
         menu.rows.push_back(std::move(row));
     }
     if (submenu == Submenu::kFaults || menu.rows.size() == all_rows.size()) return;
-    MenuBuilder(view, menu).Separate().AddSubmenu(_("Rare faults…"), Submenu::kFaults);
+    MenuBuilder(view, menu)
+        .Separate()
+        .AddSubmenu(is_brief ? _("More…") : _("Rare faults…"), Submenu::kFaults);
 }
 
 // ---- In a challenge ----
@@ -861,7 +878,10 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
         AddLinkRows(cluster, a, b, builder);
     }
     KeepAllowedRows(view, menu);
-    if (place.submenu != Submenu::kAll) KeepRowsOf(view, place.submenu, menu);
+    // In Present mode, a server's whole menu would cover the logs and the caption.
+    const bool is_brief = target.kind == TargetKind::kServer && view.place().in_present_mode &&
+                          view.app_state.challenge == nullptr;
+    if (place.submenu != Submenu::kAll) KeepRowsOf(view, place.submenu, is_brief, menu);
     return menu;
 }
 

@@ -1184,8 +1184,8 @@ class ExportSheet {
                                             const ExportOptions& options) const {
         if (file.ends_with(".pdf")) return LatexIncluding(file, options.figure.value().width_mm);
         if (file.ends_with(".mp4")) return "<video src=\"" + file + "\" controls loop></video>";
-        return MarkdownIncluding(file, is_clip() ? view_.translator.Say(view_.app_state.title)
-                                                 : range_.preview.alt_text);
+        // Pandoc prints this text as the caption. An SVG file has the full description in it.
+        return MarkdownIncluding(file, view_.translator.Say(view_.app_state.title));
     }
 
     // Adds the path and its buttons, or an export's progress and Cancel.

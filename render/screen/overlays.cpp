@@ -19,16 +19,18 @@ void DrawBlankScreen(UiState& ui) {
     }
 }
 
+std::string RecordingText(raft::Language language) {
+    return raft::FormatText(_("Recording. Click here or press {key} to stop."),
+                            {{"key", ShortcutLabel(Action::kStopRecording, language)}})
+        .In(language);
+}
+
 bool DrawRecordingIndicator(const UiContext& context, const UiState& ui) {
     if (ui.recording_state == Recording::kOff || ui.is_screen_blank || ui.screenshot) return false;
     const Theme& theme = context.theme;
     const bool is_saving = ui.recording_state == Recording::kSaving;
-    const std::string text =
-        is_saving ? _("Saving the video…").In(ui.settings.language)
-                  : raft::FormatText(
-                        _("Recording. Click here or press {key} to stop."),
-                        {{"key", ShortcutLabel(Action::kStopRecording, ui.settings.language)}})
-                        .In(ui.settings.language);
+    const std::string text = is_saving ? _("Saving the video…").In(ui.settings.language)
+                                       : RecordingText(ui.settings.language);
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), context.fonts);
     const TextStyle style{theme.tooltip_title_text, theme.font_size.small, FontKind::kSemiBold};
     const float height = 1.7F * style.size;

@@ -383,7 +383,9 @@ void DrawBareLayout(const View& view, Vec2 size) {
          .shows_side_panels = shows_side_panel,
          .has_long_logs = HasLongLogs(view) && ui.settings.dock_view == ViewById("logs"),
          .has_goal = view.app_state.challenge != nullptr && ui.bare_layout->is_interactive,
-         .shows_caption = false});
+         .shows_caption = false,
+         .has_timeline_lanes = !ui.bare_layout->main_view_only && !ui.bare_layout->is_interactive &&
+                               HasTimelineLanes(view)});
     if (has_caption) layout.caption = {{0, title_height}, layout.top_bar.max};
     layout.top_bar.max.y = title_height;
     ImguiCanvas canvas = WindowCanvas(view);
@@ -397,6 +399,7 @@ void DrawBareLayout(const View& view, Vec2 size) {
     if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);
     if (IsShown(layout.logs)) DrawFunctionOf(ui.settings.dock_view)(view, layout.logs);
     if (IsShown(layout.tabbed_panel)) DrawGoal(view, layout.tabbed_panel);
+    if (IsShown(layout.timeline)) DrawPresentedTimeline(view, layout.timeline);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
     if (ui.settings.stage_view == ViewById("ring"))

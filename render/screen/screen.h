@@ -16,6 +16,8 @@ namespace render::views {
 [[nodiscard]] std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
                                              UiState& ui);
 
+// Returns the text of the indicator during a recording.
+[[nodiscard]] std::string RecordingText(raft::Language language);
 // Draws the indicator for `ui.recording_state` above everything else. It is not part of
 // `DrawScreen`, so that a recording can leave it out. Returns whether it was clicked to stop.
 [[nodiscard]] bool DrawRecordingIndicator(const UiContext& context, const UiState& ui);

@@ -21,7 +21,8 @@ using raft::sim::ScreenPart;
 // question.
 bool HasPart(const View& view, ScreenPart part) {
     using enum ScreenPart;
-    if (view.figure_panel != nullptr &&
+    // A figure without terms still has those of its entries; see `AdaptToFigure`.
+    if (view.figure_panel != nullptr && part != kTerms &&
         std::ranges::count(view.figure_panel->omitted_parts, part) > 0)
         return false;
     if ((part == kVotes || part == kDisks) && !view.cluster.Knows(Knowledge::kInternals))
@@ -63,8 +64,8 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     PictureStyle style{.settings = view.app_state.figure_settings};
     for (unsigned part = 0; part <= static_cast<unsigned>(ScreenPart::kCheck); ++part)
         style.parts |= HasPart(view, static_cast<ScreenPart>(part)) ? 1U << part : 0U;
-    style.shows_majorities =
-        style.Shows(ScreenPart::kMajorities) && view.cluster.Knows(Knowledge::kInternals);
+    style.shows_stale_leaders = style.Shows(ScreenPart::kMajorities);
+    style.shows_majorities = style.shows_stale_leaders && view.cluster.Knows(Knowledge::kInternals);
     style.counts_copies = style.Shows(ScreenPart::kTally);
     // While time runs, a message must not vanish without a reason.
     style.shows_lost_messages = style.Shows(ScreenPart::kLost) || view.app_state.playing;
@@ -194,6 +195,7 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.time_range = {panel.start_time, panel.end_time, panel.has_explicit_start};
     style.shared_log_columns = &panel.log_columns;
     style.shows_key = panel.shows_legend;
+    style.hides_server_terms = std::ranges::count(panel.omitted_parts, ScreenPart::kTerms) > 0;
     style.shows_areas = style.shows_areas && !HasGroup(panel.annotations);
     // The script's own marks take the place of those that would compete with them.
     if (!panel.annotations.empty()) style.earlier_cluster = nullptr;

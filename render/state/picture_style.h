@@ -27,7 +27,9 @@ struct PictureStyle {
     std::uint32_t parts = 0;                   // One bit for each `ScreenPart`; see `Shows`.
     const FigureSettings* settings = nullptr;  // The script's figure commands; null for none.
     bool shows_majorities = true;              // Which servers form one.
-    bool shows_areas = true;                   // Behind the sides of a partition.
+    bool shows_stale_leaders = true;           // They are pale.
+    bool hides_server_terms = false;  // Even with `ScreenPart::kTerms`, which entries keep.
+    bool shows_areas = true;          // Behind the sides of a partition.
     // The picture highlights what differs from this state of the cluster. May be null.
     const raft::sim::Cluster* earlier_cluster = nullptr;
     TallyPlace tally_place = TallyPlace::kServers;

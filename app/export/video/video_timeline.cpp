@@ -45,19 +45,25 @@ Micros TimeLeftInScript(const core::Run& run) {
     return time_left;
 }
 
-// Seeks to the start of the video, and returns its end. `End::time` is set unless the video ends
-// with the script, which has yet to run. `End::position` is set for an end at a named event.
+// Returns the end of the video's range that names an event, or null. Such a video replays the
+// branch of that event, and not the script.
+const core::TimeSpec* NamedEventOf(const VideoOptions& video) {
+    for (const auto* time : {&video.range_end, &video.range_start}) {
+        if (*time && !(*time)->is_absolute()) return &**time;
+    }
+    return nullptr;
+}
+
+// Seeks to `from`, where the video starts, and returns its end. `End::time` is set unless the video
+// ends with the script, which has yet to run. `End::position` is set for an end at a named event.
 EventPlayer::End GoToStartOfVideo(core::Run& run, const VideoOptions& video,
-                                  const core::ResolvedTimeRange& range) {
-    const Micros from = range.from.value_or(0);
-    const auto& event_time_spec =
-        video.range_end && !video.range_end->is_absolute() ? video.range_end : video.range_start;
+                                  const core::ResolvedTimeRange& range, Micros from) {
     EventPlayer::End end;
-    if (event_time_spec && !event_time_spec->is_absolute()) {
+    if (const core::TimeSpec* const event_time_spec = NamedEventOf(video)) {
         // The branch that contains a named event is replayed. `RangeOf` has checked that it occurs.
         (void)core::GoToTime(run, *event_time_spec);
         end.time = run.history().branches()[run.history().branch()].end_position.at;
-        if (event_time_spec == video.range_end && event_time_spec->offset == 0)
+        if (*event_time_spec == video.range_end && event_time_spec->offset == 0)
             end.position = run.history().position();
     } else {
         run.document().SkipTo(from);
@@ -166,9 +172,11 @@ Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
 
 Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     const Micros from = range_.from.value_or(0);
-    const EventPlayer::End end = GoToStartOfVideo(workspace_->run(), video, range_);
+    // What happens at `from` itself, such as a crash, gets a caption only if it is played.
+    const Micros lead = from > 0 && !video.speed && captions_.empty() ? 1 : 0;
+    const EventPlayer::End end = GoToStartOfVideo(workspace_->run(), video, range_, from - lead);
     const Micros simulated_duration =
-        end.time ? *end.time - from : TimeLeftInScript(workspace_->run());
+        end.time ? *end.time - from : TimeLeftInScript(workspace_->run()) - lead;
     if (simulated_duration <= 0) {
         return Error{
             raft::FormatText(_("the script ends at or before {from}, so there is nothing to "
@@ -196,6 +204,7 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     if (!document.script_problem()) document.MarkNoticeOutdated();
     records_play_ ? document.Play() : document.PlayThrough();
     example_.is_numbered =
+        NamedEventOf(video) == nullptr &&
         raft::course::HasSeveralExamples(workspace_->saved_run().script().script);
     Clip& clip = clip_.emplace(Clip{.frames_per_period = fps_});
     if (plays_rounds) {

@@ -565,6 +565,20 @@ bool IsConsequence(const Fact& fact, const Fact& main, const Simulation& sim) {
            WeightOf(fact, sim) >= Weight::kAnswer;
 }
 
+// Describes the requests that ended without a result in `step`, unless its other text does. Such a
+// write may still take effect, which the student cannot tell from the picture.
+LocalizedText DescribeOtherErrors(const StepFacts& step, const Simulation& sim) {
+    if (!SentenceForMany(step.front()).empty()) return {};
+    StepFacts errors;
+    for (const Fact& fact : std::span(step).subspan(1)) {
+        const bool is_told = &fact == &step[1] && IsConsequence(fact, step.front(), sim);
+        if (!is_told && !SentenceForMany(fact).empty() &&
+            RequestOf(fact)->status == RequestStatus::kFailed)
+            errors.push_back(fact);
+    }
+    return errors.empty() ? LocalizedText() : DescribeLikeAnswers(errors).sentence;
+}
+
 // Returns `StepCaption::details`. `text` is that of the first fact of `step`.
 LocalizedText DetailsOf(const FactText& text, const StepFacts& step, const Simulation& sim) {
     LocalizedText others;
@@ -578,6 +592,7 @@ LocalizedText DetailsOf(const FactText& text, const StepFacts& step, const Simul
             others, fact.Is<facts::Crashed>() ? other.WithExplanation() : other.sentence);
     }
     const Fact& main = step.front();
+    others = JoinSentences(others, DescribeOtherErrors(step, sim));
     // The reason of an overwrite includes its explanation.
     if (main.Is<facts::Overwritten>() && !text.reason.empty())
         return JoinSentences(text.reason, others);

@@ -267,7 +267,9 @@ ActionDescription DescriptionOf(const Duplicate& action) {
 ActionDescription DescriptionOf(const Delay& action) {
     // The event of the message does not say for how long.
     const LocalizedText fate =
-        FormatText(_("delayed by {length}"), {{"length", PrintDuration(action.duration)}});
+        FormatText(action.reorders ? _("delayed by {length}, and later ones could pass")
+                                   : _("delayed by {length}"),
+                   {{"length", PrintDuration(action.duration)}});
     return {DescribeSelection(action.selector, fate).text, AsMilestone::kFault};
 }
 

@@ -70,6 +70,7 @@ struct Acted {
     Command command{};
     std::shared_ptr<const Event> effect{};        // If set, described instead of the command.
     std::set<std::pair<NodeId, NodeId>> links{};  // The links cut at once, as by one drag.
+    bool blocks_link = false;  // Later messages wait behind those that it has delayed.
 };
 // `client` was asked to read, or to write `entries` (with index 0). `servers` may name the target.
 struct Requested {

@@ -397,6 +397,12 @@ void FactLog::AddMessage(const Event& event, const MessageEvent& body) {
     if (body.fate == MessageFate::kLost && TypeOf(message) == MessageType::kAppendEntries &&
         !IsHeartbeat(message))
         servers_[message.to].has_missed_entries = true;
+    if (body.fate == MessageFate::kDelayed && !milestones_.empty() &&
+        milestones_.back().event == event.cause) {
+        if (auto* const delay = milestones_.back().As<facts::Acted>())
+            delay->blocks_link |= body.blocks_link;
+        revision_ += 1;
+    }
     if (keeps_minor_facts_ && !event.hide_reasons) AddDelivery(event, body);
     if (undescribed_command_ != 0 && event.cause == undescribed_command_ &&
         (body.fate == MessageFate::kDropped || body.fate == MessageFate::kDuplicated))

@@ -124,6 +124,10 @@ class FactWording {
     FactText operator()(const facts::Acted& action) const {
         if (action.effect) return (*this)(facts::Reported{action.effect});
         if (action.links.size() > 1) return {DescribeCutLinks(action.links)};
+        if (action.blocks_link) {
+            return {JoinSentences(DescribeAction(action.command).text,
+                                  _("Later messages on the same link had to wait."))};
+        }
         return {.sentence = DescribeAction(action.command).text,
                 .reason = action.command.Is<Register>()
                               ? _("In a session, each command has a serial number, so that a retry "
@@ -244,7 +248,11 @@ class FactWording {
         const EntryId own = denial.own_last;
         if (denial.verdict == VoteVerdict::kAlreadyVoted) {
             text.reason = Rule(_("A server votes for at most one candidate in each term."));
-        } else if (theirs.index > 0 && theirs.term < own.term) {
+        } else if (theirs.index == 0 && theirs.term < own.term) {
+            text.reason = Say(_("{candidate}'s empty log counted as term 0, and the voter's last "
+                                "entry was from term {own}."),
+                              {{"own", own.term}});
+        } else if (theirs.term < own.term) {
             text.reason = Say(_("{candidate}'s last entry was from term {theirs}, and the voter's "
                                 "from term {own}."),
                               {{"theirs", theirs.term}, {"own", own.term}});

@@ -599,7 +599,10 @@ class GroupTeller {
             !std::ranges::all_of(group_, is_alike) || denial.candidate_last >= denial.own_last)
             return true;
         item_.sentence =
-            Say(denial.candidate_last.term < denial.own_last.term && denial.candidate_last.index > 0
+            Say(denial.candidate_last.index == 0
+                    ? _("{servers} refused to vote for {peer}, whose log was empty: last term 0 "
+                        "against {own}.")
+                : denial.candidate_last.term < denial.own_last.term
                     ? _("{servers} refused to vote for {peer}, whose log ended in an earlier term: "
                         "{theirs} against {own}.")
                     : _("{servers} refused to vote for {peer}, whose log lacked entry {index}."),

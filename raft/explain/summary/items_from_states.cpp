@@ -303,22 +303,14 @@ class IntervalReader {
         if (followers.empty()) return;
         const bool was_missed =
             ranges.begin()->second.second <= committed_before() || context_.last_given_term != 0;
-        // The box also covers a no-op that has come with the entries.
-        const auto has_next = [&](NodeId id) {
-            return CommonPrefix(LogIn(state, id), log) > last_old;
-        };
-        while (std::ranges::all_of(followers, has_next) &&
-               context_.IsBookkeeping(log.At(last_old + 1))) {
-            last_old += 1;
-            for (auto& [id, range] : ranges) range.second = last_old;
-        }
         const auto [first, last] = ranges.begin()->second;
         Annotation box =
             BoxAround({}, 1, 0, FormatText(_("from {peer}"), {{"peer", PrintServer(leader)}}));
         bool is_complete = true;
         for (const auto& [id, range] : ranges) {
             is_complete &= range.second == last_old;
-            ExtendBox(box, id, range.first, range.second);
+            // The same requests may have brought newer entries.
+            ExtendBox(box, id, range.first, CommonPrefix(LogIn(state, id), LogIn(state, leader)));
         }
         SummaryItem& item = Add(was_missed ? kResult : kContext, state, {leader, first, last},
                                 !is_complete || !was_missed ? _("Replication")

@@ -134,7 +134,7 @@ Network::Slot Network::Put(Message&& message, std::uint32_t link, Micros now) {
     in_flight.sent_at = now;
     in_flight.due_at = now;
     in_flight.transmission = {now, now};
-    in_flight.is_delayed = false;
+    in_flight.is_delayed = in_flight.is_reordered = false;
     in_flight.will_be_lost = false;
     in_flight.awaits_manual_delivery = false;
     in_flight.injected = false;
@@ -194,7 +194,7 @@ void Network::Launch(Slot slot, Micros now, const ClusterOptions& options) {
     InFlightMessage& in_flight = messages_[slot];
     const std::uint32_t link = in_flight.link_index;
     in_flight.transmission = {now, now};
-    in_flight.is_delayed = false;
+    in_flight.is_delayed = in_flight.is_reordered = false;
     in_flight.latency = DrawDuration(rng_, LatencyOf(link, options));
     if (options.bandwidth != 0 || !settings_.empty()) Transmit(slot, now, options);
     SetArrival(in_flight, KeepOrder(in_flight.link_index,
@@ -259,11 +259,12 @@ Micros Network::KeepOrder(std::uint32_t link, Micros due_at, const ClusterOption
 
 // ---- Manual control ----
 
-void Network::Delay(Slot slot, Micros delay, const ClusterOptions& options) {
+void Network::Delay(Slot slot, Micros delay, bool is_reordered, const ClusterOptions& options) {
     InFlightMessage& in_flight = messages_[slot];
     SetArrival(in_flight, in_flight.due_at + delay);
     in_flight.latency = in_flight.due_at - in_flight.transmission.high;
     in_flight.is_delayed = true;
+    in_flight.is_reordered |= is_reordered;
     if (!options.allow_reordering) has_queues_ = true;
 }
 
@@ -274,7 +275,7 @@ std::vector<Network::Slot> Network::Reschedule(Micros now, const ClusterOptions&
     latest_arrival_by_link_.clear();
     for (const Slot slot : Matching({})) {
         InFlightMessage& in_flight = messages_[slot];
-        if (in_flight.awaits_manual_delivery) continue;
+        if (in_flight.awaits_manual_delivery || in_flight.is_reordered) continue;
         const std::optional<Micros> old_time = in_flight.arrival_or_loss_time();
         Transmit(slot, now, options);
         const std::uint32_t link = in_flight.link_index;
@@ -471,9 +472,8 @@ bool Network::IsCongested(NodeId from, NodeId to, const ClusterOptions& options)
         if (queued_message.id == 0 || queued_message.message.from != from ||
             queued_message.message.to != to)
             return false;
-        const bool blocks_link = queued_message.is_delayed && !options.allow_reordering;
-        return (blocks_link ? queued_message.arrival_time().value_or(0)
-                            : queued_message.transmission.high) -
+        return (queued_message.BlocksLink(options) ? queued_message.arrival_time().value_or(0)
+                                                   : queued_message.transmission.high) -
                    queued_message.sent_at >=
                options.node.election_timeout_min;
     };

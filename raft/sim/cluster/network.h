@@ -80,6 +80,7 @@ struct InFlightMessage {
     Micros latency = 0;       // From the end of `transmission`, not counting FIFO waits.
     Bandwidth bandwidth = 0;  // The bandwidth used to compute `transmission`.
     bool is_delayed = false;
+    bool is_reordered = false;  // It has left the FIFO order of its link.
     bool will_be_lost = false;  // Random loss, decided when it is sent.
     // Awaits a `deliver` command (manual delivery, or injected).
     bool awaits_manual_delivery = false;
@@ -93,6 +94,10 @@ struct InFlightMessage {
     // When it leaves the network: `lost_at` if it will be lost, else `due_at`. nullopt as in
     // `arrival_time`.
     [[nodiscard]] std::optional<Micros> arrival_or_loss_time() const;
+    // Whether it was delayed, and later messages on its link wait behind it.
+    [[nodiscard]] bool BlocksLink(const ClusterOptions& options) const {
+        return is_delayed && !is_reordered && !options.allow_reordering;
+    }
 };
 
 // Overrides for one direction of a link. Unset fields fall back to `ClusterOptions`.
@@ -149,8 +154,9 @@ class Network {
 
     // ---- Manual control ----
 
-    // Also postpones its random loss, if any. `Reschedule` makes later messages wait behind it.
-    void Delay(Slot slot, Micros delay, const ClusterOptions& options);
+    // Also postpones its random loss, if any. `Reschedule` makes later messages wait behind it,
+    // unless it `is_reordered`.
+    void Delay(Slot slot, Micros delay, bool is_reordered, const ClusterOptions& options);
     // Recomputes how the messages wait for each other, after some were delayed or removed early, or
     // a bandwidth has changed. Returns those whose times have changed, oldest first.
     std::vector<Slot> Reschedule(Micros now, const ClusterOptions& options);

@@ -266,7 +266,8 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& in_fligh
         {last_event, cause, now, server,
          MessageEvent{fate, in_flight.id, in_flight.message, in_flight.sent_at,
                       in_flight.arrival_time(), loss, original_id,
-                      imported_trace ? imported_trace->RawFieldsOf(in_flight.id) : nullptr},
+                      imported_trace ? imported_trace->RawFieldsOf(in_flight.id) : nullptr,
+                      /*input_event=*/0, in_flight.BlocksLink(options)},
          imported_trace.has_value(), options.BugsOn(server_id), options.node.UsesPipelining()});
 }
 

@@ -247,7 +247,8 @@ Status Duplicate::Do(Simulation& sim) const {
 // ---- delay ----
 
 static Arguments DelayArguments(Delay& delay) {
-    return {Required(delay.selector, kSelectorArg), Required(delay.duration, kDurationArg)};
+    return {Required(delay.selector, kSelectorArg), Required(delay.duration, kDurationArg),
+            OptionalFlag("reorder", delay.reorders)};
 }
 
 constexpr CommandSpec kDelayCommand{
@@ -255,7 +256,7 @@ constexpr CommandSpec kDelayCommand{
     .category = CommandCategory::kMessages,
     .description =
         _("Delays a message by the given duration. With reorder off, later messages between "
-          "the same servers wait behind it."),
+          "the same servers wait behind it, unless the command ends with \"reorder\"."),
     .example = "delay S1 -> S3 50ms",
     .details = kMessageDetails,
     .forms = {Form<DelayArguments>()},
@@ -263,6 +264,7 @@ constexpr CommandSpec kDelayCommand{
 
 Status Delay::Do(Simulation& sim) const {
     if (IsForClients(selector)) {
+        if (reorders) return Refused(_("only a message between servers can be reordered"));
         return ForClientMessages(sim, selector, [&](Clients::Slot slot) {
             sim.clients.DelayMessage(sim, slot, duration);
         });
@@ -270,7 +272,7 @@ Status Delay::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, true));
     for (const Network::Slot slot : slots) {
-        sim.network.Delay(slot, duration, sim.options);
+        sim.network.Delay(slot, duration, reorders, sim.options);
         sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.command_event);
         ScheduleMessage(sim, slot);
     }

@@ -49,10 +49,11 @@ struct Duplicate {
     bool operator==(const Duplicate&) const = default;
 };
 
-// `delay S1 -> S3 50ms`: postpones the arrival of the selected messages.
+// `delay S1 -> S3 50ms [reorder]`: postpones the arrival of the selected messages.
 struct Delay {
     MessageSelector selector{};
     Micros duration = 0;
+    bool reorders = false;  // Later messages pass them, even if reordering is off.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;

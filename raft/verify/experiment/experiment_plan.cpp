@@ -19,7 +19,7 @@ namespace {
 
 // Indexed by `Metric`.
 constexpr MetricSpec kMetricSpecs[] = {
-    {"failover", _("Failover"), _("Time without a leader after a crash"), true, 1000, ""},
+    {"failover", _("Failover"), _("Time from a crash to the first new leader"), true, 1000, ""},
     {"split-votes", _("Split votes"), _("Elections without a winner after a crash"), false, 1000,
      ""},
     {"commit-latency", _("Commit latency"), _("Time until a client's write is acknowledged"), true,

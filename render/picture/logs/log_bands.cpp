@@ -9,7 +9,6 @@
 #include "raft/explain/captions/state_caption.h"
 #include "render/picture/logs/log_scene.h"
 #include "render/picture/parts/annotations.h"
-#include "render/picture/parts/shapes.h"
 
 namespace render::views {
 
@@ -69,6 +68,7 @@ std::vector<Index> MentionedIndexes(const PictureView& view) {
     for (const Target& target : view.subject.picked_targets) {
         if (target.kind == TargetKind::kEntry) indexes.push_back(target.secondary_id);
     }
+    if (const auto conflict = ConflictOf(view)) indexes.push_back(conflict->index);
     AddEnds(view.subject.highlighted_targets, indexes);
     for (const raft::sim::Annotation* annotation : view.subject.annotations) {
         AddEnds(annotation->targets, indexes);
@@ -100,10 +100,6 @@ std::vector<Index> KeyIndexes(const PictureView& view) {
         for (const Server* server : servers) indexes.push_back(index_of(*server, server->node()));
         std::sort(indexes.begin() + start, indexes.end(), std::greater());
     };
-    // A leader that lacks a committed entry has no entry that would conflict with it.
-    add([&](const Server& server, const raft::Node& node) {
-        return IsViolating(view, server.id()) ? node.log().last_index() + 1 : 0;
-    });
     add([](const Server& server, const raft::Node& node) {
         const Index index = node.configuration_index();
         return server.up() && index > node.commit_index() ? index : 0;

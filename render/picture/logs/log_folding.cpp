@@ -40,6 +40,8 @@ class LogFolder {
         }
         edges_.insert(commit_edges_.begin(), commit_edges_.end());
         edges_.insert(scene.committed_index + 1);
+        if (const auto conflict = ConflictOf(view))
+            edges_.insert({conflict->index, conflict->index + 1});
         for (const raft::sim::Annotation* annotation : view.report->annotations) {
             NoteRanges(annotation->targets);
             NoteRanges(annotation->arrow_targets);

@@ -450,32 +450,32 @@ std::vector<EarlierLog> EarlierLogsOf(const PictureView& view) {
     return logs;
 }
 
-std::optional<LogConflict> ConflictIn(const PictureView& view, const LogRowLayout& row) {
+std::optional<LogConflict> ConflictOf(const PictureView& view) {
     const raft::sim::Cluster& cluster = view.cluster;
-    if (cluster.violations().empty() || view.subject.is_question_open || IsAnnotatedFigure(view))
+    const auto& violations = cluster.violations();
+    const auto latest = std::find_if(violations.rbegin(), violations.rend(),
+                                     [](const raft::Violation& one) { return one.index != 0; });
+    if (latest == violations.rend() || view.subject.is_question_open || IsAnnotatedFigure(view))
         return std::nullopt;
-    for (Index index = row.first_index; index < row.first_index + row.column_count;
-         index = NextColumn(row, index)) {
-        // Prefer the servers that applied the entries, because the violation's text names them.
-        if (auto applied = AppliedConflictAt(cluster, index)) return applied;
-        LogConflict conflict{index};
-        const raft::Entry* entry = nullptr;
-        for (const raft::Violation& violation : cluster.violations()) {
-            if (!cluster.Has(violation.server)) continue;
-            const raft::Entry* const other = ContradictedEntry(cluster, violation, index);
-            if (other == nullptr || (entry != nullptr && AreDifferent(*entry, *other))) continue;
-            entry = other;
-            conflict.violators.insert(violation.server);
-        }
-        if (entry == nullptr) continue;
-        for (const Server& server : cluster.servers()) {
-            const raft::Entry* const own = EntryAt(server.node().log(), index);
-            if (own != nullptr && own->term == entry->term && SameContent(*own, *entry))
-                conflict.witnesses.insert(server.id());
-        }
-        return conflict;
+    const Index index = latest->index;
+    // Prefer the servers that applied the entries, because the violation's text names them.
+    if (auto applied = AppliedConflictAt(cluster, index)) return applied;
+    LogConflict conflict{index};
+    const raft::Entry* entry = nullptr;
+    for (const raft::Violation& violation : violations) {
+        if (!cluster.Has(violation.server)) continue;
+        const raft::Entry* const other = ContradictedEntry(cluster, violation, index);
+        if (other == nullptr || (entry != nullptr && AreDifferent(*entry, *other))) continue;
+        entry = other;
+        conflict.violators.insert(violation.server);
     }
-    return std::nullopt;
+    if (entry == nullptr) return std::nullopt;
+    for (const Server& server : cluster.servers()) {
+        const raft::Entry* const own = EntryAt(server.node().log(), index);
+        if (own != nullptr && own->term == entry->term && SameContent(*own, *entry))
+            conflict.witnesses.insert(server.id());
+    }
+    return conflict;
 }
 
 void DrawConflict(const PictureView& view, Canvas& canvas, const LogConflict& conflict,

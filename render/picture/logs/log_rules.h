@@ -62,9 +62,9 @@ struct LogConflict {
     std::set<raft::NodeId> witnesses{};  // They have the entry that the violators contradict.
 };
 
-// Returns the first column of `row` that still shows a reported violation, if any.
-[[nodiscard]] std::optional<LogConflict> ConflictIn(const PictureView& view,
-                                                    const LogRowLayout& row);
+// Returns the column that the latest violation about an entry names, if the logs still differ
+// there.
+[[nodiscard]] std::optional<LogConflict> ConflictOf(const PictureView& view);
 // Outlines the slots of `conflict` in `logs`, and joins them with a "not equal" sign.
 void DrawConflict(const PictureView& view, Canvas& canvas, const LogConflict& conflict,
                   std::span<const PlacedLog> logs);

@@ -108,8 +108,8 @@ void MeasureAnnotations(const PictureView& view, Canvas& metrics, LogColumns& co
     columns.margin_right = std::max(columns.margin_right, WidthOfSideBraces(view, metrics));
 }
 
-// Returns the last committed index in the logs that comes before every uncommitted entry. One
-// bracket below all logs can reach no further.
+// Returns the last committed index in the logs, or 0 if some log has an uncommitted entry up to it.
+// One brace below all logs would then include that entry, or exclude a committed one.
 Index CommonCommittedIndex(const PictureView& view) {
     Index committed_index = 0;
     Index first_uncommitted = std::numeric_limits<Index>::max();
@@ -120,7 +120,7 @@ Index CommonCommittedIndex(const PictureView& view) {
         committed_index = std::max(committed_index, index);
         if (index < log.last_index()) first_uncommitted = std::min(first_uncommitted, index + 1);
     }
-    return std::min(committed_index, first_uncommitted - 1);
+    return committed_index < first_uncommitted ? committed_index : 0;
 }
 
 // The steps of `LogSceneOf`.
@@ -892,7 +892,7 @@ class LogLayouter {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
         LogRowLayout row = scene_.row;
-        motion_.rows.resize(view_.cluster.servers().size());
+        motion_.log_ends.resize(view_.cluster.servers().size());
         ForgetAnchors();
         std::vector<Slot> slots = ShownSlots(view_);
         const std::vector<std::size_t> sides =
@@ -904,8 +904,7 @@ class LogLayouter {
             if (!scene_.logs.empty() && side_of(slot) != side_of(slots[scene_.logs.size() - 1]))
                 row.top_left.y += kPartitionRoom;
             row.earlier = earlier_logs[slot];
-            row.end_lag = EaseMark(motion_.rows[slot].end, server.node().log().last_index());
-            row.commit_lag = EaseMark(motion_.rows[slot].commit, server.node().commit_index());
+            row.end_lag = EaseMark(motion_.log_ends[slot], server.node().log().last_index());
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
             const raft::Log& entries = server.node().log();
@@ -920,7 +919,7 @@ class LogLayouter {
             row.top_left.y += row.row_pitch + (scene_.is_in_window ? 0 : BraceRoom(log));
         }
         ForgetAnchors();
-        scene_.conflict = ConflictIn(view_, row);
+        scene_.conflict = ConflictOf(view_);
     }
 
     void PlaceHeaderAndFooter() {
@@ -1028,7 +1027,8 @@ bool AreAllLogsEmpty(const PictureView& view) {
 
 std::string HeadTermText(const PictureView& view, const LogScene& scene,
                          const std::string& number) {
-    if (scene.is_paper_style || !view.Shows(Part::kTerms)) return "";
+    if (scene.is_paper_style || !view.Shows(Part::kTerms) || view.style.hides_server_terms)
+        return "";
     return scene.head_style.stacked ? view.translator.Say(_("term {term}"), {{"term", number}})
                                     : "t" + number;
 }

@@ -100,10 +100,6 @@ struct LogMotion {
         raft::Index index = 0;
         float lag = 0;
     };
-    struct Row {
-        Mark end{};
-        Mark commit{};
-    };
 
     // The real time since the previous frame. Without it, every value is at its target.
     std::optional<float> elapsed_seconds{};
@@ -117,7 +113,7 @@ struct LogMotion {
     float head_width = 0;
     float left_margin = 0;
     std::vector<LogColumn> columns{};
-    std::vector<Row> rows{};  // By slot.
+    std::vector<Mark> log_ends{};  // By slot.
 };
 
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With

@@ -295,6 +295,7 @@ void AddLogsPicture(Form& form, const PictureView& view) {
     still.style = {.parts = view.style.parts,
                    .settings = view.style.settings,
                    .shows_majorities = false,
+                   .shows_stale_leaders = false,
                    .shows_selection = false,
                    .log_font_size = view.theme.font_size.tiny};
     still.report = nullptr;

@@ -237,7 +237,7 @@ bool IsSuperseded(const raft::sim::Cluster& cluster, const raft::Node& leader) {
 }
 
 bool IsStaleLeader(const PictureView& view, const raft::sim::Server& server) {
-    if (RoleOf(server) != DisplayRole::kLeader || !view.style.shows_majorities) return false;
+    if (RoleOf(server) != DisplayRole::kLeader || !view.style.shows_stale_leaders) return false;
     const raft::Node& latest = view.cluster.server(*view.cluster.leader()).node();
     // It stays stale when its successor crashes.
     return server.node().current_term() < latest.current_term() ||

@@ -189,10 +189,15 @@ void DrawSnapshot(const PictureView& view, Canvas& canvas, raft::EntryId last,
     const float half_line = font_size * 0.52F;
     if (titles.empty() || !write({titles.front()}, -half_line, FontKind::kSemiBold)) {
         // The values move to the second line, where they take priority over the extent.
-        write({name + (values.empty() ? "" : " " + extent), name, index}, -half_line,
-              FontKind::kSemiBold);
         for (std::string& title : titles) title.erase(0, name.size() + 2);
-        details.insert(details.begin(), titles.begin(), titles.end());
+        if (write(titles, half_line, FontKind::kRegular)) {
+            write({name + " " + extent, name, index}, -half_line, FontKind::kSemiBold);
+            return;
+        }
+        if (!write({name}, -half_line, FontKind::kSemiBold)) {
+            write(details, 0, FontKind::kRegular);
+            return;
+        }
     }
     write(details, half_line, FontKind::kRegular);
 }
@@ -256,7 +261,7 @@ bool HasSlotChanged(const PictureView& view, const raft::Node& node, const raft:
 void DrawCommitIndex(const PictureView& view, Canvas& canvas, const LogRowLayout& layout,
                      Index index) {
     const Theme& theme = view.theme;
-    const Vec2 top{ColumnLeftX(layout, index + 1) - layout.commit_lag, layout.top_left.y};
+    const Vec2 top{ColumnLeftX(layout, index + 1), layout.top_left.y};
     const Vec2 overhang{
         Clamp(layout.column_pitch * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F),
         theme.normal_stroke};

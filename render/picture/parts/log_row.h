@@ -75,10 +75,9 @@ struct LogRowLayout {
     // If not empty, these hold the `column_count` indexes, and any empty slots after them. The last
     // one only marks their end.
     std::vector<LogColumn> columns{};
-    // How far the end of the log and the bar of its commitIndex still are to the left of their
-    // places, while they glide there.
+    // How far the end of the log still is to the left of its place, while it glides there. The bar
+    // of the commitIndex jumps, or it would pass through the texts of entries.
     float end_lag = 0;
-    float commit_lag = 0;
 };
 
 // One server's row among the logs.

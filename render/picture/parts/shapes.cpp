@@ -127,7 +127,8 @@ void DrawDiscText(const PictureView& view, Canvas& canvas, const Server& server,
     };
     const std::string name = view.translator.Server(server.id());
     const raft::Term term = server.node().current_term();
-    const bool shows_term = view.Shows(raft::sim::ScreenPart::kTerms);
+    const bool shows_term =
+        view.Shows(raft::sim::ScreenPart::kTerms) && !view.style.hides_server_terms;
     // Until a lesson has introduced terms, omit the role if it does not tell running servers apart.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
     const bool precedes_roles =

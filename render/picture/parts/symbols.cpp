@@ -132,7 +132,7 @@ void DrawDrop(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
     const Color ink = is_hollow ? hue : theme.panel_fill;
     if (!placement.label.empty()) {
         // Old entries keep their color. On a faded message, only dark words are legible.
-        const bool is_tinted = symbol.older_term != 0 || placement.lost;
+        const bool is_tinted = symbol.older_term != 0 || placement.fade_fraction > 0;
         const Vec2 core = half - Vec2{1, 1} * theme.normal_stroke;
         if (is_tinted)
             FillDrop(

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <functional>
 #include <map>
+#include <optional>
 
 #include "raft/explain/events/event_rank.h"
 #include "raft/sim/monitors/diagnosis.h"
@@ -82,8 +83,8 @@ class TallyReader {
         const bool has_committed =
             decisions.commit != nullptr && node_.commit_index() >= decisions.commit->to;
         if (counts_copies && has_committed) return AddCommit(*decisions.commit);
-        if (counts_copies && !(counts_votes && decisions.has_won_election) && CountsLastEntry())
-            return AddLastEntry();
+        if (counts_copies && !(counts_votes && decisions.has_won_election) && CountsCopies())
+            return AddCopies();
         if (!counts_votes) return;
         if (node_.pre_candidate_votes() != nullptr || decisions.winning_pre_vote != nullptr)
             AddPreVotes(decisions.winning_pre_vote);
@@ -139,10 +140,10 @@ class TallyReader {
     }
 
     // Whether a leader's last entry is uncommitted, or has just been acknowledged by another voter.
-    [[nodiscard]] bool CountsLastEntry() const {
+    [[nodiscard]] bool CountsCopies() const {
         const Index last = node_.log().last_index();
         if (node_.leading() == nullptr || last == 0) return false;
-        // Under load, another entry is the last one in every flight.
+        // Under load, another entry is counted in every flight.
         if (!view_.style.shows_brief_marks && raft::explain::IsUnderLoad(view_.cluster))
             return false;
         if (last > node_.commit_index() && !view_.cluster.IsCommitted(node_.log(), last))
@@ -162,24 +163,32 @@ class TallyReader {
         });
     }
 
-    void AddLastEntry() {
-        raft::EntryId last = node_.log().last();
-        // Of several uncommitted entries, count the one that was acknowledged in this step.
+    // Returns the oldest entry that the leader can commit by counting, unless this step has
+    // acknowledged a later one. Returns its last entry if there is none.
+    [[nodiscard]] Index CountedIndex() const {
+        const raft::Log& log = node_.log();
+        const Index last = log.last_index();
+        if (last <= node_.commit_index() || log.last().term != node_.current_term()) return last;
+        const Index oldest = std::max(node_.commit_index() + 1, log.FirstIndexOfTermAt(last));
+        std::optional<Index> acknowledged;
         for (const raft::Progress& follower : node_.leading()->progress) {
             const Index index = follower.match_index;
-            if (earlier_ != nullptr && index > node_.commit_index() && index < last.index &&
+            if (earlier_ != nullptr && index >= oldest && index <= acknowledged.value_or(last) &&
                 node_.configuration().IsVoter(follower.id) &&
-                node_.log().TermAt(index) == last.term &&
                 !KnowsOfCopy(earlier_->node(), follower.id, index))
-                last.index = index;
+                acknowledged = index;
         }
+        return acknowledged.value_or(oldest);
+    }
+
+    void AddCopies() {
+        const Index index = CountedIndex();
         // A majority does not commit an entry from an earlier term (§5.4.2).
-        const bool is_of_own_term = last.term == node_.current_term();
-        Add(is_of_own_term ? kCopiesTitle : _("{server} knows old-term entry {index} is on"),
-            last.index, node_.configuration(),
-            is_of_own_term ? Outcome::kCommit : Outcome::kNothing,
+        const bool is_of_own_term = node_.log().TermAt(index) == node_.current_term();
+        Add(is_of_own_term ? kCopiesTitle : _("{server} knows old-term entry {index} is on"), index,
+            node_.configuration(), is_of_own_term ? Outcome::kCommit : Outcome::kNothing,
             [&](const raft::Node& state, NodeId id) {
-                return YesIf(KnowsOfCopy(state, id, last.index));
+                return YesIf(KnowsOfCopy(state, id, index));
             });
     }
 

@@ -561,7 +561,11 @@ RingLabel ClientLabel(const PictureView& view, Requests requests) {
     }
     label.spec.names_owner = true;
     if (!label.contacted_slots.empty()) label.spec.owner = label.contacted_slots.front();
-    std::erase_if(label.contacted_slots, [&](Slot slot) { return IsHidden(view, NodeAt(slot)); });
+    std::erase_if(label.contacted_slots, [&](Slot slot) {
+        // A line would suggest that the client still talks to a server that has since crashed.
+        const bool is_over = !waiting.back()->waiting() && !view.cluster.servers()[slot].up();
+        return is_over || IsHidden(view, NodeAt(slot));
+    });
     return label;
 }
 

@@ -1052,6 +1052,43 @@ Lane LineOfCard(const RingLayout& ring, const Rect& card, Slot slot) {
     return best;
 }
 
+bool MeetsCut(const RingLayout& ring, const Lane& line) {
+    const float gap_min = 0.3F * ring.node_radius;
+    return std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
+        return Crosses(line, cut.from, cut.to) || DistanceTo(line, cut.from) < gap_min ||
+               DistanceTo(line, cut.to) < gap_min;
+    });
+}
+
+void MoveCardsToTheirSides(RingSpec& spec) {
+    const std::vector<std::size_t>& sides = spec.partition_sides;
+    if (sides.empty() || !spec.custom_positions.empty()) return;
+    const std::vector<std::size_t> seats = SeatsOf(spec.server_count, sides);
+    const auto nearness = [&](std::size_t corner, Slot slot) {
+        return Dot(kCorners.at(corner) - Vec2{0.5F, 0.5F},
+                   DirectionOfSeat(spec, static_cast<float>(seats[slot])));
+    };
+    std::vector<std::size_t> free_corners{0, 1, 2, 3};
+    std::vector<LabelSpec*> misplaced;
+    for (LabelSpec& card : spec.labels) {
+        if (!card.corner) continue;
+        Slot nearest = card.owner;
+        for (Slot slot = 0; slot < sides.size(); ++slot) {
+            if (nearness(*card.corner, slot) > nearness(*card.corner, nearest)) nearest = slot;
+        }
+        if (sides[nearest] == sides[card.owner]) {
+            std::erase(free_corners, *card.corner);
+        } else {
+            misplaced.push_back(&card);
+        }
+    }
+    for (LabelSpec* const card : misplaced) {
+        card->corner = std::ranges::max(
+            free_corners, {}, [&](std::size_t corner) { return nearness(corner, card->owner); });
+        std::erase(free_corners, *card->corner);
+    }
+}
+
 Lane SectionOf(const Lane& lane, float start, float end) {
     // A section of a parabola is a flatter parabola.
     return {PointOn(lane, start), PointOn(lane, end),

@@ -35,7 +35,7 @@ struct LabelSpec {
     bool repeats_caption = false;  // If so, it is never counted as omitted.
     // Its text says whose it is. Without room in its own place, it takes the nearest free one.
     bool names_owner = false;
-    // The index in `kCorners` at which a client's card stays, whichever server is its owner.
+    // The index in `kCorners` at which a client's card stays; see `MoveCardsToTheirSides`.
     std::optional<std::size_t> corner{};
 
     [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading && !corner; }
@@ -105,6 +105,10 @@ struct RingLayout {
 [[nodiscard]] std::vector<std::size_t> SeatsOf(std::size_t server_count,
                                                const std::vector<std::size_t>& sides);
 
+// Moves each client's card that is on the wrong side of a partition to the free corner that is
+// nearest to its server.
+void MoveCardsToTheirSides(RingSpec& spec);
+
 // Seats the servers on a circle, and gives each label its corner, or the first free one of the
 // places around its server. If a label has none, the font shrinks in steps, beginning with
 // `first_step`. Without `RingSpec::expected_labels`, so does the ring.
@@ -138,6 +142,8 @@ using LanePoints = std::array<Vec2, 17>;
 // Returns the line from the edge of a card to the center of server `slot`. It curves around the
 // other servers.
 [[nodiscard]] Lane LineOfCard(const RingLayout& ring, const Rect& card, Slot slot);
+// Returns whether the line of a card crosses a cut, or runs so close to one that it seems to.
+[[nodiscard]] bool MeetsCut(const RingLayout& ring, const Lane& line);
 // Returns the part of `lane` between two fractions of it. It runs backward if `end` < `start`.
 [[nodiscard]] Lane SectionOf(const Lane& lane, float start, float end);
 

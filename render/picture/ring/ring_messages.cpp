@@ -188,7 +188,8 @@ const SceneLabel* CardOf(const RingScene& scene, raft::ClientId client) {
 }
 
 // Returns the part of the line between a client's card and a server on which a message's symbol
-// covers neither. A client without a card is a point beside the server.
+// covers neither. A client without a card, or with its card beyond a cut, is a point beside the
+// server.
 Lane LaneToClient(const PictureView& view, const RingScene& scene,
                   const raft::sim::ClientHop& hop) {
     constexpr float kLengthMax = 5;  // In disc radii. A faster symbol would be hard to follow.
@@ -196,7 +197,8 @@ Lane LaneToClient(const PictureView& view, const RingScene& scene,
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
     const Vec2 center = ring.node_centers[slot];
     const float margin = MessageSizeOf(scene) / 2 + 1;
-    const SceneLabel* const card = CardOf(scene, hop.client);
+    const SceneLabel* card = CardOf(scene, hop.client);
+    if (card != nullptr && MeetsCut(ring, LineOfCard(ring, card->box, slot))) card = nullptr;
     const Vec2 beside = center + ring.outward_directions[slot] * (1.7F * ring.node_radius);
     const Lane line = card != nullptr ? LineOfCard(ring, card->box, slot)
                                       : Lane{NearestIn(ring.area.Inset(margin), beside), center};
@@ -383,8 +385,9 @@ class MessageGroups {
                 : 0;
         const float ahead = traveler.is_stopped ? size_ : behind;
         MessagePlacement& placement = symbol.placement;
-        // Words are illegible among very many messages, and larger than the smallest servers.
-        if (!is_crowded_ && ring.detail_level != DetailLevel::kSmall) {
+        // Words are illegible under a slash or among very many messages, and larger than the
+        // smallest servers.
+        if (!placement.lost && !is_crowded_ && ring.detail_level != DetailLevel::kSmall) {
             const float font_size =
                 view_.style.keeps_ring_font
                     ? scene_.spec.min_font_size
@@ -421,7 +424,8 @@ class MessageGroups {
                           .fade_fraction =
                               traveler.fade_progress ? 0.2F + 0.4F * *traveler.fade_progress : 0,
                           .held = traveler.is_held,
-                          .lost = traveler.fade_progress.has_value(),
+                          // At a cut, the cut itself shows why the message fades.
+                          .lost = traveler.fade_progress.has_value() && !traveler.is_stopped,
                           .count_font_size_min = style.keeps_ring_font ? style.ring_font_min : 0},
             .lane = lane,
             .fraction = fraction};

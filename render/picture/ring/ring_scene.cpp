@@ -186,9 +186,12 @@ void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene)
                           : spec.is_beside_server() ? ring.node_centers[spec.owner]
                                                     : place->center();
         const Vec2 center = NearestIn({place->min + half, place->max - half}, goal);
-        scene.labels.push_back({std::move(labels[i]),
-                                {center - half, center + half},
-                                std::move(measured.column_widths)});
+        const Rect box{center - half, center + half};
+        // A partition does not affect clients, but a line through it would look like a leak.
+        std::erase_if(labels[i].contacted_slots, [&](Slot slot) {
+            return !ring.cuts.empty() && MeetsCut(ring, LineOfCard(ring, box, slot));
+        });
+        scene.labels.push_back({std::move(labels[i]), box, std::move(measured.column_widths)});
     }
 }
 
@@ -211,6 +214,7 @@ RingScene RingSceneOf(const PictureView& view, Canvas& metrics, const Rect& area
         label.spec.size_in_ems = SizeInEms(metrics, label, scene.spec.min_font_size);
         scene.spec.labels.push_back(label.spec);
     }
+    MoveCardsToTheirSides(scene.spec);
     scene.layout = lay_out(scene.spec);
     scene.omitted_count = scene.layout.omitted_count;
     if (scene.omitted_count > 0) scene.layout.label_boxes.emplace_back(scene.spec.omission_area);

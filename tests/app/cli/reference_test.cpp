@@ -133,11 +133,12 @@ std::string Bugs() {
     for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
         const raft::DataValue* const shortest =
             spec.model_check_case ? spec.model_check_case->Find("shortest") : nullptr;
-        const std::string steps = shortest != nullptr      ? std::to_string(shortest->Integer())
-                                  : spec.is_harmless       ? "(harmless in Figure 2)"
-                                  : spec.violates_liveness ? "(violates liveness)"
-                                  : spec.model_check_case  ? "(beyond the model)"
-                                                           : "(violates safety)";
+        const std::string steps =
+            shortest != nullptr ? std::to_string(shortest->Integer())
+            : spec.is_harmless  ? "(none found) " + raft::sim::NotesOf(spec.bug).reason.english()
+            : spec.violates_liveness ? "(violates liveness)"
+            : spec.model_check_case  ? "(beyond the model)"
+                                     : "(violates safety)";
         text += Row({Code(spec.name), raft::sim::DescribeBug(spec.bug).english(),
                      spec.correct_rule_text.english(), steps});
     }

@@ -224,7 +224,7 @@ std::map<LegendMark, bool> MarksIn(const Picture& picture) {
         marks[kClient] |= label.content.latest_request != nullptr;
     for (const SceneMessage& message : picture.ring.messages) {
         marks[ExpectedMark(message)] = true;
-        marks[kLostMessage] |= !message.is_in_flight;
+        marks[kLostMessage] |= !message.is_in_flight && !message.is_stopped;
         marks[kMessageCount] |=
             message.placement.count > 1 && !message.is_stopped && message.is_in_flight;
     }

@@ -230,6 +230,8 @@ TEST_CASE("theme: neighboring terms are distinguishable with every kind of color
             for (std::size_t b = a + 1; b < terms.size(); ++b) {
                 const std::size_t apart = std::min(b - a, terms.size() - (b - a));
                 CHECK(TermDistance(terms.at(a), terms.at(b), NormalVision()) >= kApart);
+                // In a log, the fills of successive terms stand side by side.
+                if (apart <= 2) CHECK(Distance(terms.at(a).fill, terms.at(b).fill) >= kFarApart);
                 for (const VisionModel& vision : VisionModels()) {
                     CAPTURE(a);
                     CAPTURE(b);

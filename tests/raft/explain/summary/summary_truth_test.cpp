@@ -142,7 +142,9 @@ class Auditor {
         if (end == text.npos) return {};
         const bool is_last = end + 1 == text.size();
         if (is_last && !is_picture_later_) scene.at = picture_;
-        const std::string sentence = text.substr(0, end);
+        // Only an outline adds this clause, and outline_truth_test.cpp checks it.
+        const std::string sentence =
+            ReplaceAll(text.substr(0, end), ", but it reached no other log", "");
         std::optional<Scene> proof;
         for (const auto table : claims::kSentenceClaims) {
             if (!proof) proof = Prove(scene, table, sentence);
@@ -207,6 +209,27 @@ class Auditor {
         });
     }
 
+    // If the text does not name the entries that followers have received, the box holds them all.
+    void CheckWholeReceipt(const Annotation& box) const {
+        const std::string label = box.text.english();
+        const std::string text = step_->text.english();
+        const std::string last_sentence = text.substr(text.rfind(". ") + 1);
+        if (!label.starts_with("from ") || !(HasSubstring(last_sentence, "missing entries") ||
+                                             HasSubstring(last_sentence, "entries as a learner")))
+            return;
+        const Cluster& state = states_.at(picture_);
+        const NodeId leader = ServersNamed(label.substr(5)).at(0);
+        std::map<NodeId, Index> ends;
+        for (const auto [server, index] : box.targets.entries)
+            ends[server] = std::max(ends[server], index);
+        for (const auto& [server, end] : ends) {
+            const Entry* const next = EntryAt(state, server, end + 1);
+            CHECK_MESSAGE(
+                (next == nullptr || !Holds(state, leader, {end + 1, end + 1, next->term})),
+                "SHORT BOX: " << text);
+        }
+    }
+
     static std::string NamesIn(const ScreenTargets& end) {
         std::vector<LocalizedText> clients;
         for (const ClientId client : end.clients) clients.emplace_back(PrintClient(client));
@@ -230,7 +253,12 @@ class Auditor {
         if (!scene) return;
         const bool has_box = step.mark && !step.mark->targets.entries.empty();
         if (has_box) CHECK_MESSAGE(IsNamed(*step.mark, named), "OTHER ENTRIES: " << text);
-        CHECK_MESSAGE(ProveHeading(*scene, step.title.english()),
+        if (has_box) CheckWholeReceipt(*step.mark);
+        // A step that ends with the run's outcome has the title of the fault before that.
+        const bool is_outcome = HasSubstring(text, "remained the leader") ||
+                                HasSubstring(text, "no longer reached a majority");
+        const Scene titled = is_outcome ? Scene{states_, start, start, {}, &named} : *scene;
+        CHECK_MESSAGE(ProveHeading(titled, step.title.english()),
                       "TITLE: " << step.title.english() << " / " << text);
         if (!step.mark) return;
         const std::string label = step.mark->text.english();

@@ -92,7 +92,7 @@ TEST_CASE("network: a delayed message is still lost halfway") {
     options.loss_rate = kRatioOne;
     Network network(3, 3);
     const Network::Slot slot = network.Send(Heartbeat(kS1, kS2), 100, options);
-    network.Delay(slot, 5000, options);
+    network.Delay(slot, 5000, /*is_reordered=*/false, options);
     CHECK(network.at(slot).arrival_or_loss_time() == 3100);
 }
 

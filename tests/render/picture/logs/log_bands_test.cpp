@@ -219,10 +219,6 @@ TEST_CASE("bands: under load, cells glide to the left only, and everything comes
     LogMotion motion;
     LogScene before = SceneOf(screen, motion);
     motion.elapsed_seconds = 1.0F / 60;
-    const auto bar_x = [](const LogScene& scene, Index commit_index) {
-        const LogRowLayout& row = scene.logs[1].row_layout;
-        return ColumnLeftX(row, commit_index + 1) - row.commit_lag;
-    };
     const auto end_x = [](const LogScene& scene, Index last_index) {
         const LogRowLayout& row = scene.logs[1].row_layout;
         return ColumnLeftX(row, last_index + 1) - row.end_lag;
@@ -237,8 +233,6 @@ TEST_CASE("bands: under load, cells glide to the left only, and everything comes
             const float step = ColumnLeftX(scene.row, index) - ColumnLeftX(before.row, index);
             CHECK((step > -step_max && step < 1));
         }
-        CHECK(std::abs(bar_x(scene, node.commit_index()) - bar_x(before, earlier.commit_index())) <
-              step_max);
         CHECK(std::abs(end_x(scene, node.log().last_index()) -
                        end_x(before, earlier.log().last_index())) < step_max);
         CHECK(scene.row.columns.size() < 24);

@@ -391,7 +391,7 @@ TEST_CASE("logs: once different entries are applied, only the servers that did s
         "partition {S1 S2} {S3 S4 S5}\ntimeout S1\ntimeout S4\nrun 30ms\n"
         "put x 1 to S1\nput x 2 to S4 as C2\nrun until violation \"State Machine Safety\"\n");
     screen.Draw([](const View& view) {
-        LogConflict conflict = ConflictIn(view, {.column_count = 1}).value();
+        LogConflict conflict = ConflictOf(view).value();
         conflict.violators.merge(conflict.witnesses);
         CHECK(conflict.violators == std::set{raft::NodeId{1}, raft::NodeId{4}});
     });
@@ -401,7 +401,7 @@ TEST_CASE("logs: a violation marks the entries that conflict, and the servers of
     HeadlessScreen screen;
     const auto conflict = [&] {
         std::optional<LogConflict> found;
-        screen.Draw([&](const View& view) { found = ConflictIn(view, {.column_count = 5}); });
+        screen.Draw([&](const View& view) { found = ConflictOf(view); });
         return found;
     };
     using raft::NodeId;
