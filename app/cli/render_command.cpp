@@ -521,8 +521,11 @@ Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const Render
         if (const auto moved = core::GoToTime(run, *chosen.range_end); !moved.ok())
             return Error{moved.error()};
     }
+    const auto preview = [&](const views::ExportRequest& request) {
+        return exports::PreviewFigure(run, ui, request);
+    };
     const views::SummaryFigure summary = core::SummaryFigureOf(
-        run, options.language, chosen, range.value().from.value_or(0), run.history().position());
+        run, options.language, preview, chosen, range.value().from.value_or(0), run.history().position());
     if (summary.moments.empty()) return Error{summary.warning};
     if (!summary.warning.empty()) ReportError(summary.warning, options.language);
     views::ExportRequest request{.options = options, .moments = summary.moments};

@@ -89,6 +89,9 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
     Document& document = run.document();
     core::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
+    const auto preview = [&](const views::ExportRequest& request) {
+        return platform.preview_figure ? platform.preview_figure(run, ui, request) : views::FigurePreview();
+    };
     return {
         .history = is_rewound ? scrubber.history() : run.history(),
         .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
@@ -96,13 +99,10 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
-        .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
-            if (!platform.preview_figure) return {};
-            return platform.preview_figure(run, ui, request);
-        },
+        .render_figure = preview,
         .panel_at = [&](auto at,
                         const auto& name) { return PanelAt(run, at, name, ui.settings.language); },
-        .summary_figure = [&] { return SummaryFigureOf(run, ui.settings.language); },
+        .summary_figure = [&, preview] { return SummaryFigureOf(run, ui.settings.language, preview); },
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .can_write_pdf = platform.can_write_pdf,

@@ -70,6 +70,7 @@ struct FigurePreview {
     std::string alt_text{};
     raft::LocalizedText size{};  // A sentence; empty for slides.
     std::vector<raft::LocalizedText> warnings{};
+    bool is_taller_than_page = false;
 };
 
 // The scrubber of a lesson's page.

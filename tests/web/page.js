@@ -1779,28 +1779,32 @@ withEachRenderer(testExtended, 'a screenshot shows the canvas', async renderer =
   assert.ok(red > 100, 'the screenshot is black');
 });
 
-withEachRenderer(testExtended, 'a recording shows the canvas', async renderer => {
+withEachRenderer(testExtended, 'a recording shows the canvas, without its indicator', async renderer => {
   await visit(kMoment, renderer);
   await run(() => { window.download = (_, blob) => { window.recording = blob; }; });
   await palette('record the window');
-  await waitInPage('data', () => {
-    recorder.addEventListener('dataavailable', ({data}) => { window.hasData ||= data.size > 1000; });
+  await waitInPage('a second of video', () => {
+    window.began ??= Date.now();
     wake();
-    return window.hasData;
+    return Date.now() - began > 1000;
   });
-  await palette('stop recording');
+  await run(() => document.querySelector('#recording').click());
   await waitInPage('the file', () => Boolean(window.recording));
-  const [wide, red] = await run(async () => {
+  const [wide, red, cornerRed] = await run(async () => {
     const video = Object.assign(document.createElement('video'), {muted: true});
     video.src = URL.createObjectURL(recording);
     await video.play();
     await new Promise(resolve => { video.ontimeupdate = resolve; });
     const copy = document.createElement('canvas').getContext('2d');
     copy.drawImage(video, 0, 0);
-    return [video.videoWidth, copy.getImageData(2, 2, 1, 1).data[0]];
+    const redAt = x => copy.getImageData(x, 2, 1, 1).data[0];
+    copy.drawImage(video, video.videoWidth - 12, video.videoHeight - 8, 4, 4, 10, 0, 4, 4);
+    return [video.videoWidth, redAt(2), redAt(12)];
   });
   assert.equal(wide, 360);
   assert.ok(red > 100, 'the video is black');
+  assert.ok(cornerRed > 100, 'the video has the indicator');
+  assert.equal(await run(() => document.querySelector('#recording')), null);
 });
 
 withEachRenderer(testExtended, 'loading Chinese leaves glyphs intact, and drawing then stops', async renderer => {

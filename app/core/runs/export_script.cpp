@@ -292,9 +292,9 @@ FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& 
             command.caption.In(language), CopyAnnotations(AnnotationsBefore(script, bookmark))};
 }
 
-views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::FigureOptions chosen,
+static views::SummaryFigure SummaryFigureOfSteps(Run& run, raft::Language language, views::FigureOptions chosen,
                                      raft::sim::Micros from,
-                                     std::optional<raft::sim::Position> to) {
+                                     std::optional<raft::sim::Position> to, std::size_t steps_max) {
     if (run.cluster().imported_trace())
         return {.warning = _("an imported trace has no summary; choose its moments for a figure")};
     raft::sim::History& history = run.history();
@@ -304,7 +304,7 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::F
     const raft::sim::EventId after_event =
         from > 0 ? history.At(history.CursorAt(end.branch, from - 1)).last_event() : 0;
     const raft::explain::Summary summary =
-        raft::explain::Summarize(history, after_event, history.At(end).last_event());
+        raft::explain::Summarize(history, after_event, history.At(end).last_event(), {}, steps_max);
 
     const views::FigureSettings settings = FigureSettingsHere(run, language);
     const raft::explain::Translator translator(language, false, &settings.server_names);
@@ -337,6 +337,28 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::F
     AddShownMarks(run, chosen);
     return {panels, OptionsForSummary(summary, panels, std::move(chosen)),
             WarningOfOtherBranches(history)};
+}
+
+views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
+    const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,
+    views::FigureOptions chosen, raft::sim::Micros from, std::optional<raft::sim::Position> to) {
+    constexpr std::size_t kStepsMin = 2;
+    const auto with_steps = [&](std::size_t steps_max) {
+        return SummaryFigureOfSteps(run, language, chosen, from, to, steps_max);
+    };
+    views::SummaryFigure figure = with_steps(raft::explain::kSummaryStepsMax);
+    if (!chosen.views.empty() || chosen.width_mm != views::FigureOptions().width_mm) return figure;
+    while (figure.moments.size() > kStepsMin) {
+        views::ExportRequest request{.moments = figure.moments};
+        request.options.language = language;
+        request.options.figure = figure.options;
+        if (!preview(request).is_taller_than_page) break;
+        views::SummaryFigure shorter = with_steps(figure.moments.size() - 1);
+        // The author's panels stay, and so do the steps that lead to a violation.
+        if (shorter.moments.size() >= figure.moments.size()) break;
+        figure = std::move(shorter);
+    }
+    return figure;
 }
 
 std::optional<raft::sim::Annotation> WithoutServers(raft::sim::Annotation mark,

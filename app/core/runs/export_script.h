@@ -2,6 +2,7 @@
 // nothing but this script is drawn, `raftarium render` makes the same file from it.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,8 +21,10 @@ namespace app::core {
 
 // Returns the summary of the current branch from time `from` to position `to`, which by default is
 // the end of what the user has seen. The author's bookmarks and annotations take precedence over
-// its steps, and the views and marks in `chosen` over those that suit it.
+// its steps, and the views and marks in `chosen` over those that suit it. With the default view
+// and width, it omits early steps until its `preview` fits a page.
 [[nodiscard]] views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
+const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,
                                                    views::FigureOptions chosen = {.views = {}},
                                                    raft::sim::Micros from = 0,
                                                    std::optional<raft::sim::Position> to = {});

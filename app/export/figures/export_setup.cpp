@@ -124,7 +124,8 @@ views::FigurePreview PreviewFigure(core::Run& window, const views::UiState& wind
     return {.display_list = figure.value().drawing,
             .alt_text = figure.value().alt_text,
             .size = SizeTextOf(figure.value()),
-            .warnings = figure.value().warnings};
+            .warnings = figure.value().warnings,
+ .is_taller_than_page = !FitsPage(figure.value())};
 }
 
 }  // namespace app::exports

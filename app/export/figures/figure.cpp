@@ -1134,7 +1134,7 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
         return drawn;
     };
     auto figure = draw(std::nullopt);
-    if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
+    if (!figure.ok() || FitsPage(figure.value())) return figure;
     // Clusters and logs stay legible in narrow panels, with less detail.
     constexpr double kPanelWidthMinMm = 40;
     const bool may_be_narrow =
@@ -1145,13 +1145,17 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);
         if (has_bands) break;
-        if (narrower.ok() && RoundedHeightMm(narrower.value()) <= kPageHeightMm) return narrower;
+        if (narrower.ok() && FitsPage(narrower.value())) return narrower;
     }
     figure.value().warnings.push_back(raft::FormatText(
         _("the figure is {height} mm high, but a page has room for about {most} mm; choose fewer "
           "panels or servers, or a wider figure"),
         {{"height", RoundedHeightMm(figure.value())}, {"most", kPageHeightMm}}));
     return figure;
+}
+
+bool FitsPage(const Figure& figure) {
+    return RoundedHeightMm(figure) <= kPageHeightMm;
 }
 
 raft::LocalizedText SizeTextOf(const Figure& figure) {

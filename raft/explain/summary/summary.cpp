@@ -18,7 +18,6 @@ namespace {
 // In a long run, a summary considers only the latest facts and intervals, and earlier failures.
 constexpr std::size_t kSummaryFactsMax = 1000;
 constexpr std::ptrdiff_t kIntervalsMax = 30;
-constexpr std::size_t kStepsMax = 8;
 
 // Whether a summary may need a fact for `event`, although `FactLog` does not always record one.
 bool IsUnlogged(const Event& event) {
@@ -380,7 +379,7 @@ bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide)
 }
 
 // Shortens the summary, removing the steps with the lowest weight first, and earlier before later.
-void ReduceSteps(std::vector<StepDraft>& drafts) {
+void ReduceSteps(std::vector<StepDraft>& drafts, std::size_t steps_max) {
     using enum SummaryItem::Weight;
     for (const SummaryItem::Weight weight :
          {kAside, kMinor, kContext, kReplyRound, kRound, kRoutine, kMajor, kResult}) {
@@ -389,7 +388,7 @@ void ReduceSteps(std::vector<StepDraft>& drafts) {
                 i += 1;
         }
     }
-    while (drafts.size() > kStepsMax) {
+    while (drafts.size() > steps_max) {
         // The first failure is the likeliest cause of the outcome.
         const bool keeps_first = drafts.front().main.weight == kFailure;
         drafts.erase(drafts.begin() + (keeps_first ? 1 : 0))->follows_omission = true;
@@ -560,7 +559,7 @@ EventId StateFinder::SkipAhead(EventId from, EventId to,
 }
 
 Summary Summarize(History& history, EventId after_event, EventId last_event,
-                  std::span<const EventId> told_actions) {
+                  std::span<const EventId> told_actions, std::size_t steps_max) {
     if (after_event >= last_event) return {};
     StateFinder states(history);
     const FactsOfRange range = CollectFacts(history, states, after_event, last_event);
@@ -578,7 +577,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         std::ranges::count(items, SummaryItem::Weight::kFailure, &SummaryItem::weight) == 1;
     if (range.has_violation && (range.log.is_hand_delivered() || lacks_cause)) {
         Summary outline = SummaryOfOutline(range, after_event, states, context.shows_logs);
-        if (range.log.is_hand_delivered() || outline.steps.size() <= kStepsMax) return outline;
+        if (range.log.is_hand_delivered() || outline.steps.size() <= kSummaryStepsMax) return outline;
     }
 
     std::vector<StepDraft> drafts = DraftsOf(items, states);
@@ -586,7 +585,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         drafts, [&](const StepDraft& draft) { return draft.main.event > range.after_event; });
     if (range.after_event > after_event && first_complete != drafts.end())
         first_complete->follows_omission = true;
-    ReduceSteps(drafts);
+    ReduceSteps(drafts, steps_max);
     for (StepDraft& draft : drafts) OmitToldActions(draft, told_actions, states);
     drafts = SplitAtToldActions(std::move(drafts), told_actions, states);
     Summary summary{

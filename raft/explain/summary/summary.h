@@ -36,16 +36,19 @@ struct Summary {
     bool shows_values = false;          // The state machines matter, as for a read or a retry.
 };
 
+inline constexpr std::size_t kSummaryStepsMax = 8;
+
 // Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
 // times. It ends at a violation, or at a stall that lasts to the end. There are about four steps,
-// and none if nothing notable has happened. Only a counterexample that was saved as a script can
-// have more than eight.
+// and none if nothing notable has happened. Only the story of a violation can have more than
+// `steps_max`, which is at least 2.
 //
 // `told_actions` are the sorted events of actions that the caller describes itself. Later steps
 // repeat such an action only if they explain it. To keep the order of time, a step is split at any
-// such action before its main item (unless it follows an omission), which can exceed eight steps.
+// such action before its main item (unless it follows an omission), which can exceed that limit.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
-                                std::span<const EventId> told_actions = {});
+                                std::span<const EventId> told_actions = {},
+ std::size_t steps_max = kSummaryStepsMax);
 
 // Returns a title in the present tense: "S3 crashes".
 [[nodiscard]] LocalizedText TitleOfFact(const Fact& fact);

@@ -268,13 +268,13 @@ void PaintCluster(const PictureView& view, Canvas& canvas, const RingScene& scen
         if (link.is_drawn && link.is_held) NoteShown(view, LegendMark::kPaused);
     }
     for (const SceneLabel& label : scene.labels) PaintCardLines(view, canvas, ring, label);
-    for (const auto& [content, box, column_widths] : scene.labels) {
-        DrawRingLabel(view, canvas, content, ring.label_font_size, box, column_widths);
-        if (content.latest_request != nullptr) NoteShown(view, LegendMark::kClient);
-    }
     for (const auto& [slot, placement, is_prominent] : scene.servers) {
         DrawServer(view, canvas, view.cluster.servers()[slot], placement);
         if (placement.is_faded) NoteShown(view, LegendMark::kFadedServer);
+    }
+    for (const auto& [content, box, column_widths] : scene.labels) {
+        DrawRingLabel(view, canvas, content, ring.label_font_size, box, column_widths);
+        if (content.latest_request != nullptr) NoteShown(view, LegendMark::kClient);
     }
     for (const Lane& cut : scene.client_cuts) {
         const auto reverse = std::ranges::find(scene.client_cuts, cut.to, &Lane::from);

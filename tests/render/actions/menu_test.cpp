@@ -547,6 +547,18 @@ TEST_CASE("menu: a server's submenus are short, and together have all of its act
     });
 }
 
+TEST_CASE("menu: in Present mode, a server has four actions, and More has the others") {
+    Sandbox box;
+    box.place().in_present_mode = true;
+    box.Draw([&](const View& view) {
+        const auto rows = [&](Submenu submenu) { return MenuOf(view, Server(1), {.submenu = submenu}).rows; };
+        std::string labels;
+        for (const MenuRow& row : rows(Submenu::kMain)) labels += row.label + "|";
+        CHECK(labels == "Crash|Isolate|Force an election timeout|Write x = 1|More…|");
+        CHECK(4 + rows(Submenu::kFaults).size() == rows(Submenu::kAll).size());
+    });
+}
+
 TEST_CASE("sandbox: cluster actions are disabled in an imported trace") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nrecorded\n");

@@ -122,12 +122,25 @@ TEST_CASE("video: each caption of the failover is true of its frame") {
         INFO(caption, " at ", cluster.now());
         CHECK(IsTrue(caption, cluster));
     });
-    CHECK(captions.front() == "There is no leader. Election timers are running.");
+    CHECK(std::ranges::count(captions, "There is no leader. Election timers are running.") > 0);
     for (const char* const words : {"election is in progress", "is the leader"}) {
         CAPTURE(words);
         const auto has_them = [&](const std::string& one) { return one.find(words) != one.npos; };
         CHECK(std::ranges::count_if(captions, has_them) >= 30);  // For a second.
     }
+}
+
+TEST_CASE("video: a clip from a crash tells that crash, and its one branch is no example") {
+    const auto script = ScriptOf(
+        "cluster 3\ntimeout S1\nrun 100ms\nbookmark \"a\"\nrun 50ms\ngoto \"a\"\nrun 100ms\n"
+        "crash S1\nrun 500ms\n");
+    const VideoOptions video{.range_start = core::ParseTimeSpec("crash:1")};
+    CHECK(raft::HasSubstring(CaptionsOf(Play(script, video)).at(0).caption, "crashed"));
+    core::Workspace workspace(script);
+    auto timeline = exports::VideoTimeline::Start(workspace, video);
+    render::views::UiState ui;
+    REQUIRE(timeline.value().Next(ui) > 0);
+    CHECK(workspace.run().narration().example.Label().empty());
 }
 
 TEST_CASE("video: the election takes longer than the wait for it, and --length is exact") {

@@ -52,6 +52,16 @@ TEST_CASE("delay: later messages wait behind a delayed one unless reordering is 
     }
 }
 
+TEST_CASE("delay: with `reorder`, later messages pass that one, and keep their own order") {
+    Cluster cluster = Started();
+    DoAll(cluster, "heartbeat S1; delay S1 -> S2 1s reorder; heartbeat S1; delay S1 -> S2 last 20ms");
+    DoAll(cluster, "heartbeat S1; run 1005ms");
+    const std::vector<MessageId> early = DeliveredToS2(cluster);
+    CHECK(std::ranges::is_sorted(NonEmpty(early)));
+    DoAll(cluster, "run 10ms; expect S2 term 1");
+    CHECK(std::ranges::min(DeliveredToS2(cluster)) < early.front());
+}
+
 TEST_CASE("delay: dropping or delivering the delayed message frees the link") {
     for (const char* const command : {"drop S1 -> S2", "deliver S1 -> S2"}) {
         Cluster cluster = Started();

@@ -343,16 +343,20 @@ void CheckCards(const RingScene& scene, std::map<raft::ClientId, Vec2>& places) 
         const Vec2 corner = kCorners.at(card.content.spec.corner.value_or(0));
         const Vec2 place =
             card.box.min + Vec2{corner.x * card.box.width(), corner.y * card.box.height()};
-        const Vec2 first = places.emplace(request->client, place).first->second;
+        // Only a partition takes a card to another corner.
+        const bool is_moved = card.content.spec.corner != (Number(request->client) - 1) % 4;
+        CHECK((!is_moved || !scene.spec.partition_sides.empty()));
+        const Vec2 first = is_moved ? place : places.emplace(request->client, place).first->second;
         const Rect usual_box{card.box.min + (first - place), card.box.max + (first - place)};
         const bool yields_to_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
             return ClipSegment(cut.from, cut.to, usual_box.Inset(-8)).has_value();
         });
         CHECK((yields_to_cut || Distance(first, place) < scene.spec.min_font_size));
-        if (request->was_sent)
+        if (request->was_sent && request->waiting() && ring.cuts.empty())
             CHECK(NodeAt(card.content.contacted_slots.at(0)) == request->last_contacted_server);
         for (const Slot slot : card.content.contacted_slots) {
             const Lane line = LineOfCard(ring, card.box, slot);
+            for (const Lane& cut : ring.cuts) CHECK_FALSE(Crosses(line, cut.from, cut.to));
             for (const Vec2 center : ring.node_centers)
                 CHECK((center == line.to || DistanceTo(line, center) > ring.node_radius));
         }
@@ -417,6 +421,29 @@ TEST_CASE("ring scene: in random runs, the seats stay, and each client has one c
             script += commands;
         }
         CHECK((seed % 2 != 0 || !places.empty()));
+    }
+}
+
+TEST_CASE("ring scene: a card has a line to either side of a partition, but none to the past") {
+    const auto line_count = [](HeadlessScreen& screen) {
+        std::size_t count = 0;
+        for (const SceneLabel& label : SceneOf(screen).labels)
+            count += label.content.contacted_slots.size();
+        return count;
+    };
+    for (int old_leader = 1; old_leader <= 5; ++old_leader) {
+        for (int distance = 1; distance < 5; ++distance) {
+            const std::string old_name = "S" + std::to_string(old_leader);
+            const std::string name = "S" + std::to_string((old_leader + distance - 1) % 5 + 1);
+            INFO(old_name, " ", name);
+            HeadlessScreen screen;
+            screen.Play("hold election timers\ntimeout " + old_name + "\nrun 50ms\nisolate " +
+                        old_name + "\nput x 1 to " + old_name + "\ntimeout " + name +
+                        "\nrun 50ms\nput x 2 to " + name + " as C2\nrun 50ms\n");
+            CHECK(line_count(screen) == 2);
+            screen.Play("crash " + name + "\n");
+            CHECK(line_count(screen) == 1);
+        }
     }
 }
 
