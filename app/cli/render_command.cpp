@@ -524,8 +524,9 @@ Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const Render
     const auto preview = [&](const views::ExportRequest& request) {
         return exports::PreviewFigure(run, ui, request);
     };
-    const views::SummaryFigure summary = core::SummaryFigureOf(
-        run, options.language, preview, chosen, range.value().from.value_or(0), run.history().position());
+    const views::SummaryFigure summary =
+        core::SummaryFigureOf(run, options.language, preview, chosen,
+                              range.value().from.value_or(0), run.history().position());
     if (summary.moments.empty()) return Error{summary.warning};
     if (!summary.warning.empty()) ReportError(summary.warning, options.language);
     views::ExportRequest request{.options = options, .moments = summary.moments};

@@ -90,7 +90,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
     core::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     const auto preview = [&](const views::ExportRequest& request) {
-        return platform.preview_figure ? platform.preview_figure(run, ui, request) : views::FigurePreview();
+        return platform.preview_figure ? platform.preview_figure(run, ui, request)
+                                       : views::FigurePreview();
     };
     return {
         .history = is_rewound ? scrubber.history() : run.history(),
@@ -102,7 +103,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .render_figure = preview,
         .panel_at = [&](auto at,
                         const auto& name) { return PanelAt(run, at, name, ui.settings.language); },
-        .summary_figure = [&, preview] { return SummaryFigureOf(run, ui.settings.language, preview); },
+        .summary_figure = [&,
+                           preview] { return SummaryFigureOf(run, ui.settings.language, preview); },
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .can_write_pdf = platform.can_write_pdf,

@@ -70,7 +70,7 @@ struct FigurePreview {
     std::string alt_text{};
     raft::LocalizedText size{};  // A sentence; empty for slides.
     std::vector<raft::LocalizedText> warnings{};
-    bool is_taller_than_page = false;
+    double page_count = 0;  // Its height, divided by the height that a page has room for.
 };
 
 // The scrubber of a lesson's page.

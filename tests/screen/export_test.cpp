@@ -196,7 +196,10 @@ TEST_CASE_FIXTURE(ExportFixture,
                   "export: slides have the edited panels, with marks that are not red") {
     views::ExportRequest request{
         .options = {.output_path = "deck.pdf"},
-        .moments = core::SummaryFigureOf(workspace.run(), ui.settings.language).moments,
+        .moments = core::SummaryFigureOf(
+                       workspace.run(), ui.settings.language,
+                       [](const auto& /*request*/) { return render::views::FigurePreview(); })
+                       .moments,
         .is_slide_deck = true};
     request.moments.at(0).caption = "My own words.";
     REQUIRE(exports::DesktopPlatform().save_figure(workspace.run(), ui, request).ok());

@@ -4,6 +4,7 @@
 #include "app/core/runs/export_script.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <iomanip>
 #include <sstream>
@@ -292,9 +293,11 @@ FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& 
             command.caption.In(language), CopyAnnotations(AnnotationsBefore(script, bookmark))};
 }
 
-static views::SummaryFigure SummaryFigureOfSteps(Run& run, raft::Language language, views::FigureOptions chosen,
-                                     raft::sim::Micros from,
-                                     std::optional<raft::sim::Position> to, std::size_t steps_max) {
+static views::SummaryFigure SummaryFigureOfSteps(Run& run, raft::Language language,
+                                                 views::FigureOptions chosen,
+                                                 raft::sim::Micros from,
+                                                 std::optional<raft::sim::Position> to,
+                                                 std::size_t steps_max) {
     if (run.cluster().imported_trace())
         return {.warning = _("an imported trace has no summary; choose its moments for a figure")};
     raft::sim::History& history = run.history();
@@ -339,7 +342,8 @@ static views::SummaryFigure SummaryFigureOfSteps(Run& run, raft::Language langua
             WarningOfOtherBranches(history)};
 }
 
-views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
+views::SummaryFigure SummaryFigureOf(
+    Run& run, raft::Language language,
     const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,
     views::FigureOptions chosen, raft::sim::Micros from, std::optional<raft::sim::Position> to) {
     constexpr std::size_t kStepsMin = 2;
@@ -352,10 +356,14 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
         views::ExportRequest request{.moments = figure.moments};
         request.options.language = language;
         request.options.figure = figure.options;
-        if (!preview(request).is_taller_than_page) break;
-        views::SummaryFigure shorter = with_steps(figure.moments.size() - 1);
+        const double page_count = preview(request).page_count;
+        if (page_count <= 1) break;
+        const std::size_t count = figure.moments.size();
+        const auto fitting_count =
+            static_cast<std::size_t>(std::lround(static_cast<double>(count) / page_count));
+        views::SummaryFigure shorter = with_steps(std::clamp(fitting_count, kStepsMin, count - 1));
         // The author's panels stay, and so do the steps that lead to a violation.
-        if (shorter.moments.size() >= figure.moments.size()) break;
+        if (shorter.moments.size() >= count) break;
         figure = std::move(shorter);
     }
     return figure;

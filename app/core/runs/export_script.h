@@ -23,11 +23,11 @@ namespace app::core {
 // the end of what the user has seen. The author's bookmarks and annotations take precedence over
 // its steps, and the views and marks in `chosen` over those that suit it. With the default view
 // and width, it omits early steps until its `preview` fits a page.
-[[nodiscard]] views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
-const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,
-                                                   views::FigureOptions chosen = {.views = {}},
-                                                   raft::sim::Micros from = 0,
-                                                   std::optional<raft::sim::Position> to = {});
+[[nodiscard]] views::SummaryFigure SummaryFigureOf(
+    Run& run, raft::Language language,
+    const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,
+    views::FigureOptions chosen = {.views = {}}, raft::sim::Micros from = 0,
+    std::optional<raft::sim::Position> to = {});
 
 // Returns a summary's `mark` without the `hidden` servers; nullopt if it then points at nothing.
 [[nodiscard]] std::optional<raft::sim::Annotation> WithoutServers(

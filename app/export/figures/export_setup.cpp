@@ -125,7 +125,7 @@ views::FigurePreview PreviewFigure(core::Run& window, const views::UiState& wind
             .alt_text = figure.value().alt_text,
             .size = SizeTextOf(figure.value()),
             .warnings = figure.value().warnings,
- .is_taller_than_page = !FitsPage(figure.value())};
+            .page_count = figure.value().height_mm() / kPageHeightMm};
 }
 
 }  // namespace app::exports

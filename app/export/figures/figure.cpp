@@ -41,8 +41,6 @@ using render::Vec2;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kPointsPerUnit = 0.775;
-// Leaves room for a caption on A4 and on letter paper.
-constexpr std::size_t kPageHeightMm = 220;
 
 // ---- The times shown in a figure ----
 
@@ -1134,7 +1132,7 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
         return drawn;
     };
     auto figure = draw(std::nullopt);
-    if (!figure.ok() || FitsPage(figure.value())) return figure;
+    if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
     // Clusters and logs stay legible in narrow panels, with less detail.
     constexpr double kPanelWidthMinMm = 40;
     const bool may_be_narrow =
@@ -1145,17 +1143,13 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);
         if (has_bands) break;
-        if (narrower.ok() && FitsPage(narrower.value())) return narrower;
+        if (narrower.ok() && RoundedHeightMm(narrower.value()) <= kPageHeightMm) return narrower;
     }
     figure.value().warnings.push_back(raft::FormatText(
         _("the figure is {height} mm high, but a page has room for about {most} mm; choose fewer "
           "panels or servers, or a wider figure"),
         {{"height", RoundedHeightMm(figure.value())}, {"most", kPageHeightMm}}));
     return figure;
-}
-
-bool FitsPage(const Figure& figure) {
-    return RoundedHeightMm(figure) <= kPageHeightMm;
 }
 
 raft::LocalizedText SizeTextOf(const Figure& figure) {

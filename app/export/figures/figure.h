@@ -39,8 +39,9 @@ struct Figure {
 
 // Returns a sentence with the printed width and height.
 [[nodiscard]] raft::LocalizedText SizeTextOf(const Figure& figure);
-// Whether a page has room for the height of `figure`, and for a caption.
-[[nodiscard]] bool FitsPage(const Figure& figure);
+
+// Leaves room for a caption on A4 and on letter paper.
+inline constexpr std::size_t kPageHeightMm = 220;
 
 // Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
 [[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);

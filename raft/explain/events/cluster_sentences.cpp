@@ -423,8 +423,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const MessageEven
         description.citation = IsHeartbeat(event.message) ? SpecOf(Timer::kHeartbeat).citation
                                                           : SourceOf(TypeOf(event.message));
     }
+    const MsgId due = event.blocks_link
+        ? _(" until {due_at}, so later messages on its link had to wait") : kDueAt;
     const std::string due_text =
-        event.due_at ? formatter.FormatText(kDueAt, {{"due_at", PrintDuration(*event.due_at)}})
+        event.due_at ? formatter.FormatText(due, {{"due_at", PrintDuration(*event.due_at)}})
                      : "";
     const std::string content =
         event.raw_fields ? ": " + *event.raw_fields : formatter.Content(event.message);

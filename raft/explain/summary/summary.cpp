@@ -577,7 +577,8 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         std::ranges::count(items, SummaryItem::Weight::kFailure, &SummaryItem::weight) == 1;
     if (range.has_violation && (range.log.is_hand_delivered() || lacks_cause)) {
         Summary outline = SummaryOfOutline(range, after_event, states, context.shows_logs);
-        if (range.log.is_hand_delivered() || outline.steps.size() <= kSummaryStepsMax) return outline;
+        if (range.log.is_hand_delivered() || outline.steps.size() <= kSummaryStepsMax)
+            return outline;
     }
 
     std::vector<StepDraft> drafts = DraftsOf(items, states);

@@ -48,7 +48,7 @@ inline constexpr std::size_t kSummaryStepsMax = 8;
 // such action before its main item (unless it follows an omission), which can exceed that limit.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {},
- std::size_t steps_max = kSummaryStepsMax);
+                                std::size_t steps_max = kSummaryStepsMax);
 
 // Returns a title in the present tense: "S3 crashes".
 [[nodiscard]] LocalizedText TitleOfFact(const Fact& fact);

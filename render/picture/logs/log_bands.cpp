@@ -7,6 +7,7 @@
 #include <set>
 
 #include "raft/explain/captions/state_caption.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "render/picture/logs/log_scene.h"
 #include "render/picture/parts/annotations.h"
 
@@ -59,6 +60,15 @@ void AddEnds(const raft::sim::ScreenTargets& targets, std::vector<Index>& indexe
     indexes.insert(indexes.end(), {last.index, first.index});
 }
 
+// Returns the leader if it replicates entries while time runs, or else null. The newest entries then
+// keep their cells, because whatever a caption names is old news a moment later.
+const raft::Node* LeaderOfStream(const PictureView& view) {
+    const auto id = view.cluster.leader();
+    if (!id || !view.subject.is_playing) return nullptr;
+    const raft::Node& leader = view.cluster.server(*id).node();
+    return leader.commit_index() < leader.log().last_index() ? &leader : nullptr;
+}
+
 // Returns the indexes that the user has selected, and those that a text or a mark refers to.
 std::vector<Index> MentionedIndexes(const PictureView& view) {
     std::vector<Index> indexes;
@@ -83,7 +93,10 @@ std::vector<Index> MentionedIndexes(const PictureView& view) {
         }
     }
     const raft::explain::IndexRange named = view.subject.named_entries;
-    indexes.insert(indexes.end(), {named.last, named.first});
+    // Entries that are committed behind newer ones would reopen, and fold those in between.
+    const raft::Node* const leader = LeaderOfStream(view);
+    if (leader == nullptr || named.last > leader->commit_index())
+        indexes.insert(indexes.end(), {named.last, named.first});
     return indexes;
 }
 
@@ -117,8 +130,11 @@ std::vector<Index> KeyIndexes(const PictureView& view) {
         const std::vector<Index>& damaged = server.disk().damaged_indexes();
         return damaged.empty() ? 0 : damaged.front();
     });
-    add([](const Server& server, const raft::Node& node) {
-        return server.up() ? node.log().last_index() : 0;
+    const raft::Node* const leader = LeaderOfStream(view);
+    add([&](const Server& server, const raft::Node& node) {
+        const bool keeps_up =
+            leader != nullptr && AreConnected(view.cluster.simulation(), leader->id(), server.id());
+        return server.up() && !keeps_up ? node.log().last_index() : 0;
     });
     return indexes;
 }

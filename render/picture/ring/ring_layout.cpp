@@ -619,14 +619,24 @@ class LabelPlaces {
         return std::nullopt;
     }
 
-    // A card that is larger than its room grows away from the corner.
+    // A card that is larger than its room grows away from the corner. If a partition runs between
+    // the corner and its server, it stands beside that server instead.
     std::optional<Rect> PlaceInCorner(const LabelSpec& card) {
         const std::optional<Rect> room = RoomOfCorner(ring_, spec_, *card.corner);
         if (!room) return std::nullopt;
         const Rect box =
             AlignedIn(*room, card.size_in_ems * ring_.label_font_size, kCorners.at(*card.corner));
+        const Lane line = LineOfCard(ring_, box, card.owner);
+        const auto crosses_line = [&](const Lane& tail) { return Crosses(line, tail.from, tail.to); };
+        if (MeetsCut(ring_, line) || std::ranges::any_of(tails_, crosses_line)) {
+            LabelSpec beside_server = card;
+            beside_server.corner.reset();
+            for (const bool is_last_resort : {false, true}) {
+                if (const auto place = Place(beside_server, is_last_resort)) return place;
+            }
+        }
         if (!IsFree(ring_, box) || box.Overlaps(reserved_)) return std::nullopt;
-        card_lines_.push_back(LineOfCard(ring_, box, card.owner));
+        card_lines_.push_back(line);
         return box;
     }
 
@@ -1058,35 +1068,6 @@ bool MeetsCut(const RingLayout& ring, const Lane& line) {
         return Crosses(line, cut.from, cut.to) || DistanceTo(line, cut.from) < gap_min ||
                DistanceTo(line, cut.to) < gap_min;
     });
-}
-
-void MoveCardsToTheirSides(RingSpec& spec) {
-    const std::vector<std::size_t>& sides = spec.partition_sides;
-    if (sides.empty() || !spec.custom_positions.empty()) return;
-    const std::vector<std::size_t> seats = SeatsOf(spec.server_count, sides);
-    const auto nearness = [&](std::size_t corner, Slot slot) {
-        return Dot(kCorners.at(corner) - Vec2{0.5F, 0.5F},
-                   DirectionOfSeat(spec, static_cast<float>(seats[slot])));
-    };
-    std::vector<std::size_t> free_corners{0, 1, 2, 3};
-    std::vector<LabelSpec*> misplaced;
-    for (LabelSpec& card : spec.labels) {
-        if (!card.corner) continue;
-        Slot nearest = card.owner;
-        for (Slot slot = 0; slot < sides.size(); ++slot) {
-            if (nearness(*card.corner, slot) > nearness(*card.corner, nearest)) nearest = slot;
-        }
-        if (sides[nearest] == sides[card.owner]) {
-            std::erase(free_corners, *card.corner);
-        } else {
-            misplaced.push_back(&card);
-        }
-    }
-    for (LabelSpec* const card : misplaced) {
-        card->corner = std::ranges::max(
-            free_corners, {}, [&](std::size_t corner) { return nearness(corner, card->owner); });
-        std::erase(free_corners, *card->corner);
-    }
 }
 
 Lane SectionOf(const Lane& lane, float start, float end) {

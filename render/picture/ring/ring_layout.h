@@ -35,7 +35,7 @@ struct LabelSpec {
     bool repeats_caption = false;  // If so, it is never counted as omitted.
     // Its text says whose it is. Without room in its own place, it takes the nearest free one.
     bool names_owner = false;
-    // The index in `kCorners` at which a client's card stays; see `MoveCardsToTheirSides`.
+    // The index in `kCorners` at which a client's card stays, unless its owner is beyond a cut.
     std::optional<std::size_t> corner{};
 
     [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading && !corner; }
@@ -104,10 +104,6 @@ struct RingLayout {
 // The seats must not depend on earlier partitions, or seeking would change the picture of a moment.
 [[nodiscard]] std::vector<std::size_t> SeatsOf(std::size_t server_count,
                                                const std::vector<std::size_t>& sides);
-
-// Moves each client's card that is on the wrong side of a partition to the free corner that is
-// nearest to its server.
-void MoveCardsToTheirSides(RingSpec& spec);
 
 // Seats the servers on a circle, and gives each label its corner, or the first free one of the
 // places around its server. If a label has none, the font shrinks in steps, beginning with

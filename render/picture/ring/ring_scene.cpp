@@ -214,7 +214,6 @@ RingScene RingSceneOf(const PictureView& view, Canvas& metrics, const Rect& area
         label.spec.size_in_ems = SizeInEms(metrics, label, scene.spec.min_font_size);
         scene.spec.labels.push_back(label.spec);
     }
-    MoveCardsToTheirSides(scene.spec);
     scene.layout = lay_out(scene.spec);
     scene.omitted_count = scene.layout.omitted_count;
     if (scene.omitted_count > 0) scene.layout.label_boxes.emplace_back(scene.spec.omission_area);

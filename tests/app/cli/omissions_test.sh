@@ -26,7 +26,7 @@ has 'last term 0 against 2' "$empty" run --summary
 has 'does not show that it is safe' "$led; break count-old-terms; run 1s" run --summary
 lacks 'does not show' "$led; run 1s" run --summary
 
-has 'C1 got an error' "$led; set error-at-step-down on; hold AppendEntriesReply -> S1; put x 7;
+has 'x=7 got no result' "$led; set error-at-step-down on; hold AppendEntriesReply -> S1; put x 7;
     run 30ms; timeout S2; run 50ms" run --rounds
 
 for servers in 3 5 9; do

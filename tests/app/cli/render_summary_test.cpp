@@ -63,7 +63,9 @@ std::size_t CountOf(const std::string& svg, const std::string& label) {
 
 render::views::SummaryFigure SummaryOf(const std::string& script) {
     core::Workspace workspace = PlayedToEnd(script);
-    return core::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
+    return core::SummaryFigureOf(
+        workspace.run(), raft::Language::kEnglish,
+        [](const auto& /*request*/) { return render::views::FigurePreview(); });
 }
 
 // Returns a run with long logs, in which the write of "x=N" has the index N.
@@ -204,8 +206,10 @@ TEST_CASE("render --summary: it adds no mark that the flags omit, and names an e
     core::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\nrun 300ms\n");
     const auto warning_from = [&](const std::string& time) {
         const auto start = core::ParseTimeSpec(time);
-        return core::SummaryFigureOf(workspace.run(), raft::Language::kEnglish,
-                                     {.range_start = start}, start.value().offset)
+        return core::SummaryFigureOf(
+                   workspace.run(), raft::Language::kEnglish,
+                   [](const auto& /*request*/) { return render::views::FigurePreview(); },
+                   {.range_start = start}, start.value().offset)
             .warning.english();
     };
     CHECK(HasSubstring(warning_from("5s"), "the run ends at 300.0 ms"));

@@ -551,7 +551,9 @@ TEST_CASE("menu: in Present mode, a server has four actions, and More has the ot
     Sandbox box;
     box.place().in_present_mode = true;
     box.Draw([&](const View& view) {
-        const auto rows = [&](Submenu submenu) { return MenuOf(view, Server(1), {.submenu = submenu}).rows; };
+        const auto rows = [&](Submenu submenu) {
+            return MenuOf(view, Server(1), {.submenu = submenu}).rows;
+        };
         std::string labels;
         for (const MenuRow& row : rows(Submenu::kMain)) labels += row.label + "|";
         CHECK(labels == "Crash|Isolate|Force an election timeout|Write x = 1|More…|");

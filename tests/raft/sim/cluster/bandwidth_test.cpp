@@ -54,7 +54,8 @@ TEST_CASE("delay: later messages wait behind a delayed one unless reordering is 
 
 TEST_CASE("delay: with `reorder`, later messages pass that one, and keep their own order") {
     Cluster cluster = Started();
-    DoAll(cluster, "heartbeat S1; delay S1 -> S2 1s reorder; heartbeat S1; delay S1 -> S2 last 20ms");
+    DoAll(cluster,
+          "heartbeat S1; delay S1 -> S2 1s reorder; heartbeat S1; delay S1 -> S2 last 20ms");
     DoAll(cluster, "heartbeat S1; run 1005ms");
     const std::vector<MessageId> early = DeliveredToS2(cluster);
     CHECK(std::ranges::is_sorted(NonEmpty(early)));

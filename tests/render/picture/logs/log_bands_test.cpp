@@ -213,6 +213,24 @@ TEST_CASE("bands: two leaders have cells where their logs part, and where they e
     for (const Index index : {1U, 35U, 60U}) CHECK(IsInBand(scene.row, index));
 }
 
+TEST_CASE("bands: in Play, ten quick writes fold no entry between two cells") {
+    HeadlessScreen screen;
+    screen.Play("cluster 5\ntimeout S1\nrun 50ms\n");
+    screen.app_state.playing = true;
+    for (int step = 0; step < 60; ++step) {
+        screen.Play(step % 4 == 0 && step < 40 ? "put x 1\nrun 1ms\n" : "run 1ms\n");
+        screen.Draw([&](View view) {
+            const raft::Node& leader = view.cluster.servers()[0].node();
+            view.subject.named_entries = {leader.commit_index(), leader.commit_index()};
+            RecordingCanvas metrics;
+            LogMotion still;
+            const LogScene scene = LogSceneOf(view, metrics, {{}, {360, 340}}, still).value();
+            for (Index index = 2; index <= leader.log().last_index(); ++index)
+                CHECK((IsInBand(scene.row, index - 1) || !IsInBand(scene.row, index)));
+        });
+    }
+}
+
 TEST_CASE("bands: under load, cells glide to the left only, and everything comes to rest") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ntimeout S1\nrun 50ms\nload 100/s for 400ms\n");

@@ -343,15 +343,11 @@ void CheckCards(const RingScene& scene, std::map<raft::ClientId, Vec2>& places) 
         const Vec2 corner = kCorners.at(card.content.spec.corner.value_or(0));
         const Vec2 place =
             card.box.min + Vec2{corner.x * card.box.width(), corner.y * card.box.height()};
-        // Only a partition takes a card to another corner.
-        const bool is_moved = card.content.spec.corner != (Number(request->client) - 1) % 4;
-        CHECK((!is_moved || !scene.spec.partition_sides.empty()));
-        const Vec2 first = is_moved ? place : places.emplace(request->client, place).first->second;
-        const Rect usual_box{card.box.min + (first - place), card.box.max + (first - place)};
-        const bool yields_to_cut = std::ranges::any_of(ring.cuts, [&](const Lane& cut) {
-            return ClipSegment(cut.from, cut.to, usual_box.Inset(-8)).has_value();
-        });
-        CHECK((yields_to_cut || Distance(first, place) < scene.spec.min_font_size));
+        // Only a partition takes a card out of its corner.
+        if (ring.cuts.empty()) {
+            const Vec2 first = places.emplace(request->client, place).first->second;
+            CHECK(Distance(first, place) < scene.spec.min_font_size);
+        }
         if (request->was_sent && request->waiting() && ring.cuts.empty())
             CHECK(NodeAt(card.content.contacted_slots.at(0)) == request->last_contacted_server);
         for (const Slot slot : card.content.contacted_slots) {
