@@ -2,6 +2,7 @@
 #include "raft/explain/captions/step_caption.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "raft/base/text.h"
@@ -708,6 +709,10 @@ std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size, const FindE
     std::ranges::stable_sort(step, std::greater(), [&](const Fact& fact) {
         return WeightOf(fact, cluster.simulation());
     });
+    // Of several violations, the badge and the frame in the logs show the latest.
+    const auto latest = std::find_if(step.rbegin(), step.rend(), std::mem_fn(&Fact::Is<facts::Violated>));
+    if (latest != step.rend() && step.front().Is<facts::Violated>())
+        std::rotate(step.begin(), std::prev(latest.base()), latest.base());
     return step;
 }
 

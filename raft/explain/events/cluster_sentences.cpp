@@ -424,10 +424,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const MessageEven
                                                           : SourceOf(TypeOf(event.message));
     }
     const MsgId due = event.blocks_link
-        ? _(" until {due_at}, so later messages on its link had to wait") : kDueAt;
+                          ? _(" until {due_at}, so later messages on its link had to wait")
+                          : kDueAt;
     const std::string due_text =
-        event.due_at ? formatter.FormatText(due, {{"due_at", PrintDuration(*event.due_at)}})
-                     : "";
+        event.due_at ? formatter.FormatText(due, {{"due_at", PrintDuration(*event.due_at)}}) : "";
     const std::string content =
         event.raw_fields ? ": " + *event.raw_fields : formatter.Content(event.message);
     return formatter.Say(description, {{"from", PrintServer(event.message.from)},

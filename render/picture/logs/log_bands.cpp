@@ -60,8 +60,8 @@ void AddEnds(const raft::sim::ScreenTargets& targets, std::vector<Index>& indexe
     indexes.insert(indexes.end(), {last.index, first.index});
 }
 
-// Returns the leader if it replicates entries while time runs, or else null. The newest entries then
-// keep their cells, because whatever a caption names is old news a moment later.
+// Returns the leader if it replicates entries while time runs, or else null. The newest entries
+// then keep their cells, because whatever a caption names is old news a moment later.
 const raft::Node* LeaderOfStream(const PictureView& view) {
     const auto id = view.cluster.leader();
     if (!id || !view.subject.is_playing) return nullptr;

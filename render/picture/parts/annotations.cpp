@@ -760,12 +760,6 @@ class Annotator {
         }
         if (!best) return false;
         Write(best->first, best->second, Align::kLeft, theme_.alarm);
-        // After a short log, the note could be taken for a part of the next panel.
-        if (joins_rows && rows.size() == 1 && left > rows[0].max.x + 2 * kRowLabelGap) {
-            const float y = rows[0].center().y;
-            display_list_.Line({rows[0].max.x + kLogEndGap, y}, {left + kLogEndGap, y},
-                               {theme_.text_muted, theme_.thin_stroke});
-        }
         if (has_brace)
             DrawBrace(display_list_, theme_, {left, group.min.y}, {left, group.max.y},
                       {kRowLabelGap - 1, 0});

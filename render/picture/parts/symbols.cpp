@@ -129,6 +129,7 @@ void DrawDrop(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
         const float share = 1 - std::max(0.15F, 2 * theme.thin_stroke / placement.size);
         FillDrop(canvas, center, half * share, tip * share, theme.panel_fill);
     }
+    if (placement.lost) return;  // Its slash is its only mark.
     const Color ink = is_hollow ? hue : theme.panel_fill;
     if (!placement.label.empty()) {
         // Old entries keep their color. On a faded message, only dark words are legible.

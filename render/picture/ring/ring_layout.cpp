@@ -627,7 +627,9 @@ class LabelPlaces {
         const Rect box =
             AlignedIn(*room, card.size_in_ems * ring_.label_font_size, kCorners.at(*card.corner));
         const Lane line = LineOfCard(ring_, box, card.owner);
-        const auto crosses_line = [&](const Lane& tail) { return Crosses(line, tail.from, tail.to); };
+        const auto crosses_line = [&](const Lane& tail) {
+            return Crosses(line, tail.from, tail.to);
+        };
         if (MeetsCut(ring_, line) || std::ranges::any_of(tails_, crosses_line)) {
             LabelSpec beside_server = card;
             beside_server.corner.reset();

@@ -385,8 +385,8 @@ class MessageGroups {
                 : 0;
         const float ahead = traveler.is_stopped ? size_ : behind;
         MessagePlacement& placement = symbol.placement;
-        // Words are illegible under a slash or among very many messages, and larger than the
-        // smallest servers.
+        // A slash takes the place of words. They are also illegible among very many messages, and
+        // larger than the smallest servers.
         if (!placement.lost && !is_crowded_ && ring.detail_level != DetailLevel::kSmall) {
             const float font_size =
                 view_.style.keeps_ring_font

@@ -250,7 +250,13 @@ inline constexpr Claim kElectionClaims[] = {
     {"{servers} refused to vote for {a}, whose log lacked entry {index}",
      [](const Scene& s) {
          return Refuse(s, [&](EntryId theirs, EntryId own) {
-             return theirs.index < own.index && own.index == s.Number("index");
+             return theirs.term == own.term && theirs.index < own.index && own.index == s.Number("index");
+         });
+     }},
+    {"{servers} refused to vote for {a}, whose log was empty: last term 0 against {term}",
+     [](const Scene& s) {
+         return Refuse(s, [&](EntryId theirs, EntryId own) {
+             return theirs.index == 0 && own.term == s.Number("term");
          });
      }},
     {"{servers} refused to vote for {a}, whose log ended in an earlier term: {n} against {term}",
@@ -858,6 +864,8 @@ inline constexpr Claim kHeadingClaims[] = {
                     IsReply(TypeOf(one.message)) == (s.values.at("kind") == "reply");
          });
      }},
+    {"{a}: {b} got {count} of {all} votes",
+     [](const Scene& s) { return s.values.at("a") == s.values.at("b") && HasVotes(s); }},
     {"{a}: {count} of {all} votes", HasVotes},
     {"{a}: {count} votes",
      [](const Scene& s) {
