@@ -2,6 +2,7 @@
 // checks a JSON trace.
 
 #include <filesystem>
+#include <set>
 #include <string>
 
 #include "app/cli/common_flags.h"
@@ -24,6 +25,7 @@
 #include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/monitors/property_verdict.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/verify/reconstruct/reconstruction.h"
@@ -145,6 +147,24 @@ void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
         PrintError(sentence.In(options.language) + "\n");
 }
 
+// Returns the changed rules of `cluster` with a caveat if they have broken nothing, or else "".
+std::string ChangedRuleLines(const raft::sim::Cluster& cluster, Language language) {
+    std::set<raft::Bug> bugs;
+    for (const raft::sim::Server& server : cluster.servers()) {
+        for (const raft::Bug bug : server.node().options().bugs.List()) bugs.insert(bug);
+    }
+    if (bugs.empty() || !cluster.violations().empty()) return "";
+    std::string lines;
+    for (const raft::Bug bug : bugs) {
+        lines += raft::FormatText(_("The changed rule: {what}"),
+                                  {{"what", raft::sim::SpecOf(bug).description}})
+                     .In(language) +
+                 "\n";
+    }
+    return lines + _("One run without a violation does not show that it is safe.").In(language) +
+           "\n";
+}
+
 // Returns the stall that the window would show for `cluster`, with a line for each obstacle, or "".
 std::string StallLines(const raft::sim::Cluster& cluster, Language language) {
     const auto goal = OverdueGoal(cluster);
@@ -223,6 +243,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         for (const auto& sentence :
              verdicts.Sentences(options.language, stop_reason != Stop::kFinished))
             emit(sentence.In(options.language) + "\n");
+        emit(ChangedRuleLines(history.cluster(), options.language));
         if (stop_reason == Stop::kFinished) {
             emit(StallLines(history.cluster(), options.language));
             emit(UnmetGoalLine(script, history.cluster(), options.language));

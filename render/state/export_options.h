@@ -50,7 +50,7 @@ struct FigureMark {
 inline constexpr FigureMark kFigureMarks[] = {
     {raft::sim::ScreenPart::kLinks, raft::_("Links", "a mark"), true},
     {raft::sim::ScreenPart::kVotes, raft::_("Votes", "a mark"), true},
-    {raft::sim::ScreenPart::kTerms, raft::_("Servers' terms"), true},
+    {raft::sim::ScreenPart::kTerms, raft::_("currentTerm", "a mark"), true},
     {raft::sim::ScreenPart::kCommit, raft::_("Commit marks"), true},
     {raft::sim::ScreenPart::kLegend, raft::_("Legend"), true},
     {raft::sim::ScreenPart::kCommitted, raft::_("Committed prefix")},

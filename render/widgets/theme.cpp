@@ -51,7 +51,7 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::success, {0x06724A, 0x4FD6A0, 0x00522F}},
     {&Theme::success_soft, {0xE2F3EA, 0x0F2F25, 0xDDF2E5}},
     // A dark yellow is brown, so in the dark theme only the outline is yellow.
-    {&Theme::change_fill, {0xFEF6AA, 0x39414F, 0xFDF492}},
+    {&Theme::change_fill, {0xFEF6AA, 0x3A3C33, 0xFDF492}},
     {&Theme::change_outline, {0xAD8700, 0xFFE14D, 0xA17D00}},
     {&Theme::alarm, {0xC4262B, 0xFF7372, 0xB00010}},
     {&Theme::alarm_soft, {0xFDEBEA, 0x3A1A1F, 0xFFE3E1}},

@@ -116,7 +116,7 @@ struct ExportFixture {
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces the default figure") {
     Click("SVG");
-    CHECK(FindFrameText("![ARaftcluster"));
+    CHECK(FindFrameText("![Split]("));
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(svg, raft::explain::TimeText(workspace.run().cluster().now())));
     CHECK(Has(svg, ">Bob<"));
@@ -189,7 +189,8 @@ TEST_CASE_FIXTURE(ExportFixture,
     page.is_enabled = true;
     Settle();
     CHECK(Has(page.parts[views::HtmlPage::kDialog], ". Bookmark: "));
-    CHECK(Has(page.parts[views::HtmlPage::kDialog], "…</p>"));  // The long line of Markdown.
+    // Pandoc prints the Markdown's text as the caption, so it is only the title.
+    CHECK(Has(page.parts[views::HtmlPage::kDialog], "![Split]("));
 }
 
 TEST_CASE_FIXTURE(ExportFixture,

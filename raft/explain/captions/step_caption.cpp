@@ -710,7 +710,8 @@ std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size, const FindE
         return WeightOf(fact, cluster.simulation());
     });
     // Of several violations, the badge and the frame in the logs show the latest.
-    const auto latest = std::find_if(step.rbegin(), step.rend(), std::mem_fn(&Fact::Is<facts::Violated>));
+    const auto latest =
+        std::find_if(step.rbegin(), step.rend(), std::mem_fn(&Fact::Is<facts::Violated>));
     if (latest != step.rend() && step.front().Is<facts::Violated>())
         std::rotate(step.begin(), std::prev(latest.base()), latest.base());
     return step;

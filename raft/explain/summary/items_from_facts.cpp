@@ -659,11 +659,11 @@ class GroupTeller {
         if (change.outgoing_voter_count == 0) {
             // A ring shows all voters, and has little room beside a server. After a log, a bare
             // count would seem to be about its last entry.
-            item_.mark = NoteOn(
-                fact_.servers,
-                Say(context_.shows_logs ? _("{server} got {count} of {all} votes") : change.vote_count == 1 ? _("{count} of {all} votes")
-                                                                  : _("{count} votes"),
-                    {{"count", change.vote_count}, {"all", change.voter_count}}));
+            item_.mark = NoteOn(fact_.servers,
+                                Say(context_.shows_logs ? _("{server} got {count} of {all} votes")
+                                    : change.vote_count == 1 ? _("{count} of {all} votes")
+                                                             : _("{count} votes"),
+                                    {{"count", change.vote_count}, {"all", change.voter_count}}));
         }
         const Cluster state = context_.states.After(fact_.event);
         const Log& log = state.server(fact_.server()).node().log();

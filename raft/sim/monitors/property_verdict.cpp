@@ -8,7 +8,6 @@
 #include <string>
 #include <utility>
 
-#include "raft/sim/script/bug_table.h"
 namespace raft::sim {
 
 // Why no check of `property` applies to this kind of run; empty if one does.
@@ -86,10 +85,6 @@ void ScriptVerdicts::Add(const Cluster& cluster) {
     }
     has_unlisted_violations_ |=
         cluster.simulation().safety_monitor.violation_count() > cluster.violations().size();
-    if (!cluster.violations().empty()) return;
-    for (const Server& server : cluster.servers()) {
-        for (const Bug bug : server.node().options().bugs.List()) bugs_.insert(bug);
-    }
 }
 
 std::vector<LocalizedText> ScriptVerdicts::Sentences(Language language, bool stopped_early) const {
@@ -101,16 +96,8 @@ std::vector<LocalizedText> ScriptVerdicts::Sentences(Language language, bool sto
         names.append(names.empty() ? "" : ", ").append(NamesOf(property).In(language));
     }
     if (groups.size() == 1 && groups.begin()->first.first == PropertyVerdict::Kind::kHolds) {
-        std::vector<LocalizedText> sentences{
-            stopped_early ? _("No violation so far, but the script stopped early.")
-                          : _("All safety properties hold in this run.")};
-        for (const Bug bug : bugs_) {
-            sentences.push_back(
-                FormatText(_("The changed rule: {what}"), {{"what", SpecOf(bug).description}}));
-        }
-        if (!bugs_.empty())
-            sentences.emplace_back(_("One run without a violation does not show that it is safe."));
-        return sentences;
+        return {stopped_early ? _("No violation so far, but the script stopped early.")
+                              : _("All safety properties hold in this run.")};
     }
     constexpr MsgId kPatterns[] = {_("Hold in this run: {names}."),
                                    _("Not checked, because {why}: {names}."),

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
 #include <vector>
 
 #include "raft/protocol/safety.h"
@@ -47,7 +46,6 @@ class ScriptVerdicts {
   private:
     std::vector<PropertyVerdict> verdicts_ = std::vector<PropertyVerdict>(kPropertyCount);
     bool has_unlisted_violations_ = false;
-    std::set<Bug> bugs_{};  // Of the clusters that have no violation.
 };
 
 }  // namespace raft::sim

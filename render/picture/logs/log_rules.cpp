@@ -458,6 +458,10 @@ std::optional<LogConflict> ConflictOf(const PictureView& view) {
     if (latest == violations.rend() || view.subject.is_question_open || IsAnnotatedFigure(view))
         return std::nullopt;
     const Index index = latest->index;
+    const auto has_entry = [&](const Server& server) {
+        return EntryAt(server.node().log(), index) != nullptr;
+    };
+    if (std::ranges::none_of(cluster.servers(), has_entry)) return std::nullopt;
     // Prefer the servers that applied the entries, because the violation's text names them.
     if (auto applied = AppliedConflictAt(cluster, index)) return applied;
     LogConflict conflict{index};

@@ -351,7 +351,7 @@ TEST_CASE("figure: without a legend, logs name their parts, and no conflict seem
         CHECK_MESSAGE(Times(svg, once) == 1, std::string(once));
     CHECK(Times(svg, ">leader<") == 4);
     CHECK(Times(svg, ">partition<") == 2);
-    CHECK(Times(svg, ">committed<") == 3);  // In (b), it ends before S2's x=2.
+    CHECK(Times(svg, ">committed<") == 2);  // In (b), x=3 is committed and x=2 is not.
     CHECK(Read(svg).ends_with("\nThe number in an entry is its term.\n"));
     CHECK(BoxOfText(svg, "(a)").min.y == BoxOfText(svg, "(c)").min.y);
     CHECK(BoxOfText(svg, "S2").min.y > BoxOfText(svg, "partition").min.y);

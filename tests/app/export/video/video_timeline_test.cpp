@@ -149,7 +149,8 @@ TEST_CASE("video: the election takes longer than the wait for it, and --length i
     const Micros won = TimeOf(script, "election:2", core::Edge::kEnd);
     const std::vector<Shot> shots = Play(script, Failover());
     CHECK(FramesBetween(shots, 0) == 20 * 30);
-    CHECK(2 * FramesBetween(shots, 0, begins - 1) < FramesBetween(shots, begins, won));
+    const Micros crash = TimeOf(script, "crash:1", core::Edge::kBeginning);
+    CHECK(2 * FramesBetween(shots, crash + 1, begins - 1) < FramesBetween(shots, begins, won));
     CHECK(FramesBetween(shots, begins, won) > 5 * 30);
     CHECK(shots.back().at == won + 50 * kMillisecond);
 }

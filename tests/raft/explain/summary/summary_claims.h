@@ -250,7 +250,8 @@ inline constexpr Claim kElectionClaims[] = {
     {"{servers} refused to vote for {a}, whose log lacked entry {index}",
      [](const Scene& s) {
          return Refuse(s, [&](EntryId theirs, EntryId own) {
-             return theirs.term == own.term && theirs.index < own.index && own.index == s.Number("index");
+             return theirs.term == own.term && theirs.index < own.index &&
+                    own.index == s.Number("index");
          });
      }},
     {"{servers} refused to vote for {a}, whose log was empty: last term 0 against {term}",

@@ -205,9 +205,11 @@ TEST_CASE(
           DrawnMessage(carrying(3, 3), {}, 10).Outline());
 }
 
-TEST_CASE("message: a lost one keeps its symbol, and a held one has a pause icon") {
+TEST_CASE("message: a lost one has only its shape and a slash, and a held one has a pause icon") {
     const DrawnMessage lost(raft::RequestVote{}, {.lost = true});
-    CHECK(lost.Outline().starts_with(DrawnMessage(raft::RequestVote{}).Outline()));
+    CHECK(lost.Words().empty());
+    CHECK_FALSE(DrawnMessage(raft::RequestVote{}).Words().empty());
+    CHECK(lost.canvas.shapes().size() == DrawnMessage(raft::RequestVote{}).canvas.shapes().size());
     CHECK(lost.canvas.Count(ShapeKind::kLine, kTheme.alarm) == 1);
     const DrawnMessage held(raft::AppendEntries{}, {.held = true});
     CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.panel_fill) == 2);
