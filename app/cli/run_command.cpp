@@ -161,7 +161,8 @@ std::string ChangedRuleLines(const raft::sim::Cluster& cluster, Language languag
                      .In(language) +
                  "\n";
     }
-    return lines + _("One run without a violation does not show that it is safe.").In(language) +
+    return lines +
+           _("A run without a violation does not show that the change is safe.").In(language) +
            "\n";
 }
 
@@ -240,10 +241,10 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
             emit(
                 _("--- verdicts for the run that leads to the final state\n").In(options.language));
         }
+        emit(ChangedRuleLines(history.cluster(), options.language));
         for (const auto& sentence :
              verdicts.Sentences(options.language, stop_reason != Stop::kFinished))
             emit(sentence.In(options.language) + "\n");
-        emit(ChangedRuleLines(history.cluster(), options.language));
         if (stop_reason == Stop::kFinished) {
             emit(StallLines(history.cluster(), options.language));
             emit(UnmetGoalLine(script, history.cluster(), options.language));

@@ -202,7 +202,7 @@ std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& s
         small_view.style.parts |= 1U << static_cast<unsigned>(part);
     small_view.style.shows_link_notes = small_view.style.shows_modes = false;
     small_view.style.counts_omitted_labels = small_view.style.shows_majorities = false;
-    small_view.style.names_messages = false;
+    small_view.style.names_messages = small_view.style.shows_stale_leaders = false;
     small_view.style.prefers_large_discs = true;
     ImguiCanvas metrics = WindowCanvas(view);
     const auto picture = std::make_shared<DisplayList>(metrics);

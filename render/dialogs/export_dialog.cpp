@@ -1184,7 +1184,7 @@ class ExportSheet {
                                             const ExportOptions& options) const {
         if (file.ends_with(".pdf")) return LatexIncluding(file, options.figure.value().width_mm);
         if (file.ends_with(".mp4")) return "<video src=\"" + file + "\" controls loop></video>";
-        // Pandoc prints this text as the caption. An SVG file has the full description in it.
+        // Pandoc prints this text as the caption, for which the description is too long.
         return MarkdownIncluding(file, view_.translator.Say(view_.app_state.title));
     }
 

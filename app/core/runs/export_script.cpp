@@ -362,7 +362,7 @@ views::SummaryFigure SummaryFigureOf(
         const auto fitting_count =
             static_cast<std::size_t>(std::lround(static_cast<double>(count) / page_count));
         views::SummaryFigure shorter = with_steps(std::clamp(fitting_count, kStepsMin, count - 1));
-        // The author's panels stay, and so do the steps that lead to a violation.
+        // The author's panels stay, and so do those of a violation's outline.
         if (shorter.moments.size() >= count) break;
         figure = std::move(shorter);
     }

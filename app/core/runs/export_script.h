@@ -22,7 +22,7 @@ namespace app::core {
 // Returns the summary of the current branch from time `from` to position `to`, which by default is
 // the end of what the user has seen. The author's bookmarks and annotations take precedence over
 // its steps, and the views and marks in `chosen` over those that suit it. With the default view
-// and width, it omits early steps until its `preview` fits a page.
+// and width, it has fewer panels until its `preview` fits a page.
 [[nodiscard]] views::SummaryFigure SummaryFigureOf(
     Run& run, raft::Language language,
     const std::function<views::FigurePreview(const views::ExportRequest&)>& preview,

@@ -424,7 +424,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const MessageEven
                                                           : SourceOf(TypeOf(event.message));
     }
     const MsgId due = event.blocks_link
-                          ? _(" until {due_at}, so later messages on its link had to wait")
+                          ? _(" until {due_at}; later messages on its link wait behind it")
                           : kDueAt;
     const std::string due_text =
         event.due_at ? formatter.FormatText(due, {{"due_at", PrintDuration(*event.due_at)}}) : "";

@@ -125,8 +125,9 @@ class FactWording {
         if (action.effect) return (*this)(facts::Reported{action.effect});
         if (action.links.size() > 1) return {DescribeCutLinks(action.links)};
         if (action.blocks_link) {
-            return {JoinSentences(DescribeAction(action.command).text,
-                                  _("Later messages on the same link had to wait."))};
+            return {JoinSentences(
+                DescribeAction(action.command).text,
+                _("Without reordering, later messages on the same link wait behind it."))};
         }
         return {.sentence = DescribeAction(action.command).text,
                 .reason = action.command.Is<Register>()

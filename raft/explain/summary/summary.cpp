@@ -378,6 +378,26 @@ bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide)
     return true;
 }
 
+// Merges the lightest step into the next one, with all its sentences. Returns false and does
+// nothing if every such caption would be too long to read.
+bool MergeLightestStep(std::vector<StepDraft>& drafts) {
+    constexpr std::size_t kItemsMax = 8;
+    std::optional<std::size_t> best;
+    const auto cost_of = [&](std::size_t i) {
+        return std::pair(drafts[i].main.weight,
+                         drafts[i].items.size() + drafts[i + 1].items.size());
+    };
+    for (std::size_t i = 0; i + 1 < drafts.size(); ++i) {
+        if (cost_of(i).second <= kItemsMax && (!best || cost_of(i) < cost_of(*best))) best = i;
+    }
+    if (!best) return false;
+    const auto step = drafts.begin() + static_cast<std::ptrdiff_t>(*best);
+    std::vector<SummaryItem>& next = std::next(step)->items;
+    next.insert(next.begin(), step->items.begin(), step->items.end());
+    drafts.erase(step);
+    return true;
+}
+
 // Shortens the summary, removing the steps with the lowest weight first, and earlier before later.
 void ReduceSteps(std::vector<StepDraft>& drafts, std::size_t steps_max) {
     using enum SummaryItem::Weight;
@@ -388,7 +408,11 @@ void ReduceSteps(std::vector<StepDraft>& drafts, std::size_t steps_max) {
                 i += 1;
         }
     }
+    // A whole story only loses pictures. One that lacks its beginning anyway can begin later.
+    const bool is_whole = drafts.size() <= kSummaryStepsMax &&
+                          std::ranges::none_of(drafts, &StepDraft::follows_omission);
     while (drafts.size() > steps_max) {
+        if (is_whole && !drafts.front().follows_omission && MergeLightestStep(drafts)) continue;
         // The first failure is the likeliest cause of the outcome.
         const bool keeps_first = drafts.front().main.weight == kFailure;
         drafts.erase(drafts.begin() + (keeps_first ? 1 : 0))->follows_omission = true;

@@ -34,8 +34,11 @@ void CheckBandwidth(Analysis& why, NodeId from, NodeId to) {
 // normal.
 void CheckDelayedMessage(Analysis& why, NodeId from, NodeId to) {
     Micros last_arrival = 0;
-    for (const Network::Slot slot : why.sim.network.Matching({{}, from, to}))
-        last_arrival = std::max(last_arrival, why.sim.network.at(slot).arrival_time().value_or(0));
+    for (const Network::Slot slot : why.sim.network.Matching({{}, from, to})) {
+        const InFlightMessage& message = why.sim.network.at(slot);
+        if (!message.is_reordered)
+            last_arrival = std::max(last_arrival, message.arrival_time().value_or(0));
+    }
     const Micros time_until_arrival = last_arrival - why.cluster.now();
     if (time_until_arrival <= why.options.node.election_timeout_max) return;
     why.AddObstacle({kSlow, from, to},

@@ -109,10 +109,9 @@ bool IsFaultFree(const sim::Cluster& cluster) {
 
 // Without reordering, a delayed message blocks its link, so that fault lasts until it arrives.
 void AwaitDelayedMessages(sim::Cluster& cluster) {
-    if (cluster.options().allow_reordering) return;
     Micros until = cluster.now();
     for (const sim::InFlightMessage* const in_flight : cluster.network().InFlight()) {
-        if (in_flight->is_delayed) until = std::max(until, in_flight->due_at);
+        if (in_flight->BlocksLink(cluster.options())) until = std::max(until, in_flight->due_at);
     }
     if (until > cluster.now()) cluster.RunUntil(until);
 }

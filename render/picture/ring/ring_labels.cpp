@@ -563,7 +563,11 @@ RingLabel ClientLabel(const PictureView& view, Requests requests) {
     if (!label.contacted_slots.empty()) label.spec.owner = label.contacted_slots.front();
     std::erase_if(label.contacted_slots, [&](Slot slot) {
         // A line would suggest that the client still talks to a server that has since crashed.
-        const bool is_over = !waiting.back()->waiting() && !view.cluster.servers()[slot].up();
+        const auto waits_there = [&](const Request* request) {
+            return request->waiting() && request->last_contacted_server == NodeAt(slot);
+        };
+        const bool is_over =
+            !view.cluster.servers()[slot].up() && std::ranges::none_of(waiting, waits_there);
         return is_over || IsHidden(view, NodeAt(slot));
     });
     return label;

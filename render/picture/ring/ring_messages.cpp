@@ -198,7 +198,9 @@ Lane LaneToClient(const PictureView& view, const RingScene& scene,
     const Vec2 center = ring.node_centers[slot];
     const float margin = MessageSizeOf(scene) / 2 + 1;
     const SceneLabel* card = CardOf(scene, hop.client);
-    if (card != nullptr && MeetsCut(ring, LineOfCard(ring, card->box, slot))) card = nullptr;
+    if (card != nullptr && std::ranges::count(card->content.contacted_slots, slot) == 0 &&
+        MeetsCut(ring, LineOfCard(ring, card->box, slot)))
+        card = nullptr;
     const Vec2 beside = center + ring.outward_directions[slot] * (1.7F * ring.node_radius);
     const Lane line = card != nullptr ? LineOfCard(ring, card->box, slot)
                                       : Lane{NearestIn(ring.area.Inset(margin), beside), center};

@@ -172,7 +172,8 @@ void AddLinks(const PictureView& view, Canvas& metrics, RingScene& scene) {
 }
 
 // Puts each label in the part of its reserved box that is nearest to its server or its corner.
-void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
+void AddLabels(const PictureView& view, Canvas& metrics, std::vector<RingLabel> labels,
+               RingScene& scene) {
     const RingLayout& ring = scene.layout;
     for (std::size_t i = 0; i < labels.size(); ++i) {
         const LabelSpec spec = labels[i].spec;
@@ -187,9 +188,16 @@ void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene)
                                                     : place->center();
         const Vec2 center = NearestIn({place->min + half, place->max - half}, goal);
         const Rect box{center - half, center + half};
-        // A partition does not affect clients, but a line through it would look like a leak.
+        // A partition does not affect clients, but a line through it would look like a leak. A line
+        // that is itself cut stays, to carry its break.
         std::erase_if(labels[i].contacted_slots, [&](Slot slot) {
-            return !ring.cuts.empty() && MeetsCut(ring, LineOfCard(ring, box, slot));
+            const auto is_cut = [&](const raft::sim::ClientHop& hop) {
+                return view.cluster.network().CutEvent(hop).has_value();
+            };
+            return !ring.cuts.empty() && MeetsCut(ring, LineOfCard(ring, box, slot)) &&
+                   std::ranges::none_of(
+                       raft::sim::HopsBetween(labels[i].latest_request->client, NodeAt(slot)),
+                       is_cut);
         });
         scene.labels.push_back({std::move(labels[i]), box, std::move(measured.column_widths)});
     }
@@ -217,7 +225,7 @@ RingScene RingSceneOf(const PictureView& view, Canvas& metrics, const Rect& area
     scene.layout = lay_out(scene.spec);
     scene.omitted_count = scene.layout.omitted_count;
     if (scene.omitted_count > 0) scene.layout.label_boxes.emplace_back(scene.spec.omission_area);
-    AddLabels(metrics, std::move(labels), scene);
+    AddLabels(view, metrics, std::move(labels), scene);
     AddServers(view, metrics, outsiders, scene);
     AddLinks(view, metrics, scene);
     if (scene.omitted_count > 0 && view.style.counts_omitted_labels) {

@@ -14,16 +14,18 @@ has() { [[ $(output "${@:2}") == *"$1"* ]] || fail "expected \"$1\" from: ${*:2}
 lacks() { [[ $(output "${@:2}") != *"$1"* ]] || fail "did not expect \"$1\" from: ${*:2}"; }
 
 led='cluster 3; timeout S1; run 50ms'
-has 'had to wait' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
-has 'had to wait' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run --rounds
-lacks 'had to wait' "$led; set reorder on; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
+has 'wait behind it' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
+has 'wait behind it' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run --rounds
+lacks 'wait behind it' "$led; set reorder on; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
 has 'could pass' "$led; heartbeat S1; delay S1 -> S2 1s reorder; run 5ms" run
+lacks 'will not arrive' "$led; heartbeat S1; delay S1 -> S2 5s reorder; crash S3;
+    hold AppendEntriesReply; put x 1; run 100ms; why not S1 commit 1" run
 
 empty='cluster 3; given S2 term 2 log [2]; given S3 term 2 log [2]; given S1 term 2; timeout S1; run 50ms'
 has 'counted as term 0' "$empty" run --rounds
 has 'last term 0 against 2' "$empty" run --summary
 
-has 'does not show that it is safe' "$led; break count-old-terms; run 1s" run --summary
+has 'does not show that the change is safe' "$led; break count-old-terms; run 1s" run --summary
 lacks 'does not show' "$led; run 1s" run --summary
 
 has 'x=7 got no result' "$led; set error-at-step-down on; hold AppendEntriesReply -> S1; put x 7;
@@ -32,6 +34,10 @@ has 'x=7 got no result' "$led; set error-at-step-down on; hold AppendEntriesRepl
 for servers in 3 5 9; do
     lacks 'a page has room' "seed 52; cluster $servers; random-faults; run 6s" render --summary -o a.svg
 done
+"$program" render missing-snapshot --summary -o a.svg >/dev/null 2>warnings
+if ! grep -q 'refused to start' a.svg || [ -s warnings ]; then
+    fail "a short story must fit a page, and keep its sentences"
+fi
 
 table='cluster 2; given S1 log [1:x=1 3:x=2]; given S2 log [1:x=1]'
 output "$table" render --figure logs -o with.svg >/dev/null

@@ -87,6 +87,21 @@ void CheckFrame(const Cluster& cluster, const LogScene& scene, Counts& counts) {
     }
 }
 
+// While a leader lacks the entry that its violation names, and another log has it, there is a
+// frame.
+void CheckMissingFrame(const Cluster& cluster, const LogScene& scene) {
+    if (scene.conflict || cluster.violations().empty()) return;
+    const raft::Violation& latest = cluster.violations().back();
+    const Server& violator = cluster.server(latest.server);
+    if (latest.property != raft::Property::kLeaderCompleteness || !violator.up() ||
+        violator.node().leading() == nullptr || violator.node().log().last_index() >= latest.index)
+        return;
+    for (const Server& server : cluster.servers()) {
+        const raft::Log& log = server.node().log();
+        CHECK((latest.index < log.first_index() || latest.index > log.last_index()));
+    }
+}
+
 // A leader is pale exactly if another leader, or a majority of its voters, has a later term.
 void CheckLeaders(const View& view, Counts& counts) {
     for (const Server& server : view.cluster.servers()) {
@@ -133,6 +148,7 @@ TEST_CASE("marks: in generated runs, each brace, tally, frame and pale leader is
                 LogMotion still;
                 const LogScene scene = LogSceneOf(view, metrics, {{}, {560, 340}}, still).value();
                 CheckFrame(view.cluster, scene, counts);
+                CheckMissingFrame(view.cluster, scene);
                 CheckLeaders(view, counts);
                 // A changed rule can make a leader's count, and the committed log, meaningless.
                 if (seed % 2 == 0) return;
@@ -142,6 +158,14 @@ TEST_CASE("marks: in generated runs, each brace, tally, frame and pale leader is
         }
     }
     CHECK(std::min({counts.braces, counts.tallies, counts.frames, counts.pale_leaders}) > 50);
+}
+
+TEST_CASE("marks: a clip of random faults counts the lost writes") {
+    HeadlessScreen screen;
+    screen.ui.bare_layout.emplace();
+    screen.Play("seed 10\ncluster 5\nrandom-faults\nrun 2s\n");
+    for (int frame = 0; frame < 2; ++frame) screen.Frame();
+    CHECK(screen.ShowsText("none lost"));
 }
 
 }  // namespace render::views::marks_truth_test

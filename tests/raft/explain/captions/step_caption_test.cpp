@@ -479,6 +479,20 @@ TEST_CASE("step caption: no majority is lost under a configuration that no runni
     CHECK_FALSE(HasSubstring(LossOf(RecordedRun(std::move(cluster)), "S1"), "majority"));
 }
 
+TEST_CASE("step caption: of two violations in one round, the latest leads, as in the badge") {
+    Cluster cluster({.voter_count = 5}, 3);
+    DoAll(
+        cluster,
+        "set latency 7ms; hold election timers; break vote-for-all; break vote-without-log-check; "
+        "timeout S1; run 50ms; isolate S5; put x 1; run 50ms; heal; timeout S2");
+    RecordedRun run(std::move(cluster));
+    run.DoAll("timeout S5; run 15ms");
+    const auto& violations = run.cluster().violations();
+    REQUIRE(violations.size() == 2);
+    const std::string sentence = run.Steps(StepSize::kRound).back().caption.sentence.english();
+    CHECK(sentence.starts_with(NameOf(violations.back().property)));
+}
+
 TEST_CASE("step caption: a win is not told with an earlier tally") {
     // S2's vote arrives twice before the vote that wins, and is not counted the second time.
     RecordedRun run = RunAfter("latency S1 S2 6500us; set duplicate 100%; timeout S1");

@@ -910,6 +910,7 @@ inline constexpr Claim kHeadingClaims[] = {
 
 // These only repeat the step's text, which must contain one of the alternatives.
 inline constexpr std::pair<const char*, const char*> kEchoes[] = {
+    {"{a} appends", "{a} appended"},
     {"{a} pauses", "{a} paused"},
     {"{a} resumes", "{a} resumed"},
     {"{a} loses its disk", "erased|wiped"},

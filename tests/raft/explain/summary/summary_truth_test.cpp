@@ -82,6 +82,7 @@ class Auditor {
             CheckStep(step, summary.shows_values && !summary.shows_commit_indexes);
             CheckOmissions(step);
             previous = step.last_event;
+            previous_text_ = step.text.english();
         }
         if (after_event == 0 && !states_.at(StateAfter(last_event)).violations().empty())
             CHECK_MESSAGE(HasSubstring(story, "violated"), "NO VIOLATION: " << story);
@@ -164,9 +165,14 @@ class Auditor {
             std::string filled = echoes;
             for (const auto& [name, value] : read->values)
                 filled = ReplaceAll(filled, "{" + name + "}", value);
+            // The run's outcome has the title of its last fault, which the step before may tell.
+            const std::string own = step_->text.english();
+            const bool is_outcome = HasSubstring(own, "remained the leader") ||
+                                    HasSubstring(own, "no longer reached a majority");
+            const std::string text = is_outcome ? previous_text_ + own : own;
             return filled.empty() ||
                    std::ranges::any_of(SplitAt(filled, '|'), [&](std::string_view echo) {
-                       return HasSubstring(step_->text.english(), echo);
+                       return HasSubstring(text, echo);
                    });
         }
         return Prove(scene, claims::kHeadingClaims, heading).has_value();
@@ -254,11 +260,7 @@ class Auditor {
         const bool has_box = step.mark && !step.mark->targets.entries.empty();
         if (has_box) CHECK_MESSAGE(IsNamed(*step.mark, named), "OTHER ENTRIES: " << text);
         if (has_box) CheckWholeReceipt(*step.mark);
-        // A step that ends with the run's outcome has the title of the fault before that.
-        const bool is_outcome = HasSubstring(text, "remained the leader") ||
-                                HasSubstring(text, "no longer reached a majority");
-        const Scene titled = is_outcome ? Scene{states_, start, start, {}, &named} : *scene;
-        CHECK_MESSAGE(ProveHeading(titled, step.title.english()),
+        CHECK_MESSAGE(ProveHeading(*scene, step.title.english()),
                       "TITLE: " << step.title.english() << " / " << text);
         if (!step.mark) return;
         const std::string label = step.mark->text.english();
@@ -307,6 +309,7 @@ class Auditor {
     // The step that is being checked, and the index of its state.
     const SummaryStep* step_ = nullptr;
     std::size_t picture_ = 0;
+    std::string previous_text_{};
     bool is_picture_later_ = false;
 };
 
@@ -462,7 +465,7 @@ TEST_CASE("summary: each sentence, title and mark of a demonstration is true, in
 }
 
 TEST_CASE("summary: each sentence, title and mark of a generated run is true") {
-    constexpr std::uint64_t kRunCount = 300;
+    constexpr std::uint64_t kRunCount = 1000;
     std::set<std::string> said;
     for (std::uint64_t seed = 1; seed <= Scaled(kRunCount); ++seed) {
         Rng random(seed);

@@ -213,6 +213,25 @@ TEST_CASE("bands: two leaders have cells where their logs part, and where they e
     for (const Index index : {1U, 35U, 60U}) CHECK(IsInBand(scene.row, index));
 }
 
+TEST_CASE("bands: at every width, a snapshot gives its last index at most once") {
+    HeadlessScreen screen;
+    screen.Play("cluster 1\ntimeout S1\nload 1000/s for 101ms\nrun 200ms\nsnapshot S1\n");
+    for (int turn = 0; turn < 12; ++turn) {
+        screen.Play("load 1000/s for " + std::to_string(1 << turn / 2) + "ms\nrun 100ms\n");
+        for (const float width : {260.0F, 360.0F, 560.0F}) {
+            RecordingCanvas paper;
+            screen.Draw([&](const View& view) {
+                LogMotion still;
+                PaintLogRows(view, paper,
+                             LogSceneOf(view, paper, {{}, {width, 340}}, still).value());
+            });
+            CHECK(std::ranges::count_if(paper.shapes(), [](const Shape& shape) {
+                      return shape.text.find("≤") != shape.text.npos;
+                  }) <= 1);
+        }
+    }
+}
+
 TEST_CASE("bands: in Play, ten quick writes fold no entry between two cells") {
     HeadlessScreen screen;
     screen.Play("cluster 5\ntimeout S1\nrun 50ms\n");

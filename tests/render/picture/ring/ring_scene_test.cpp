@@ -443,6 +443,20 @@ TEST_CASE("ring scene: a card has a line to either side of a partition, but none
     }
 }
 
+TEST_CASE("ring scene: a client of both sides keeps a cut line, but none to a crashed answerer") {
+    const std::string both_sides =
+        "hold election timers\ntimeout S1\nrun 50ms\npartition {S1 S2} {S3 S4 S5}\nput x 1 to S1\n"
+        "timeout S4\nrun 50ms\nput x 2 to S4\nrun 50ms\n";
+    HeadlessScreen screen;
+    screen.Play(both_sides + "cut C1 S1\n");
+    CHECK_FALSE(SceneOf(screen).client_cuts.empty());
+    screen.Play("heal\ncrash S4\n");
+    for (const SceneLabel& label : SceneOf(screen).labels) {
+        if (label.content.latest_request != nullptr)
+            CHECK(label.content.contacted_slots == std::vector<Slot>{0});
+    }
+}
+
 TEST_CASE("ring scene: any number of held messages on a link is one symbol with that count") {
     HeadlessScreen screen;
     screen.Play("cluster 5\nset clock manual\ntimeout S1\nrun 100ms\nhold AppendEntries\n");
