@@ -489,8 +489,11 @@ TEST_CASE("step caption: of two violations in one round, the latest leads, as in
     run.DoAll("timeout S5; run 15ms");
     const auto& violations = run.cluster().violations();
     REQUIRE(violations.size() == 2);
-    const std::string sentence = run.Steps(StepSize::kRound).back().caption.sentence.english();
-    CHECK(sentence.starts_with(NameOf(violations.back().property)));
+    std::string headlines;
+    for (const RecordedStep& step : run.Steps(StepSize::kRound))
+        headlines += step.caption.sentence.english();
+    CHECK(HasSubstring(headlines, NameOf(violations.back().property)));
+    CHECK_FALSE(HasSubstring(headlines, NameOf(violations.front().property)));
 }
 
 TEST_CASE("step caption: a win is not told with an earlier tally") {

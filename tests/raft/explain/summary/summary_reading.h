@@ -73,6 +73,7 @@ inline bool IsNameOf(std::string_view name, const Entry& entry) {
 
 // Returns what "x=1 and y=2", "entries 3 to 5" or "3 entries" can mean in the log of `id`.
 inline std::vector<Stretch> StretchesNamed(std::string text, const Cluster& state, NodeId id) {
+    if (!state.Has(id)) return {};  // A server can be added during the run.
     for (std::size_t at = 0; (at = text.rfind(" (")) != text.npos;) {
         if (text.find(')', at) == text.npos) return {};
         text.erase(at, text.find(')', at) + 1 - at);
