@@ -640,6 +640,22 @@ int CountHeartbeats(const StepEvents& events, const FindEvent& find_event) {
     return count;
 }
 
+// Empty unless a message that others could pass has arrived in the step.
+LocalizedText DescribeLateArrival(const StepEvents& events, const FindEvent& find_event) {
+    for (EventId id = events.first_examined(); id <= events.last; ++id) {
+        const Event* const event = find_event(id);
+        const auto* const transit = event ? std::get_if<MessageEvent>(&event->body) : nullptr;
+        if (transit != nullptr && transit->is_reordered &&
+            transit->fate == MessageFate::kDelivered) {
+            return FormatText(
+                _("This was the delayed message, which {server} had sent {time} earlier."),
+                {{"server", PrintServer(transit->message.from)},
+                 {"time", DurationText(event->at - transit->sent_at)}});
+        }
+    }
+    return {};
+}
+
 // Describes a step that has no facts, if it ends with a timer.
 LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& events,
                                   const FindEvent& find_event) {
@@ -753,6 +769,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     } else if (sim.network.empty() && sim.clients.in_transit_count() == 0) {
         caption.details = _("No message is in flight.");
     }
+    caption.details = JoinSentences(DescribeLateArrival(events, find_event), caption.details);
     return caption;
 }
 

@@ -165,6 +165,7 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
         case QueueItem::Kind::kMessage: {
             const InFlightMessage& in_flight = sim.network.at(next.target);
             const Message& message = in_flight.message;
+            if (in_flight.is_reordered) return true;
             if (MayEndNewCandidacy(sim, message, round_start_.event)) return true;
             if (round_effect_ == Effect::kChange && MayDeposeLeader(sim, message)) return true;
             if (in_flight.cause <= round_start_.event) return false;

@@ -14,7 +14,8 @@
 //     the viewer sees every candidacy.
 //  6. Before a higher term reaches a leader, if the round has changed something.
 //
-// An action or a script's text is a round of its own. A round is *idle* if it has a heartbeat and
+// The arrival of a message that was delayed for others to pass it is a round of its own, even if it
+// changes nothing. So is an action or a script's text. A round is *idle* if it has a heartbeat and
 // changes nothing. So that Step does not repeat it, the next round passes over further heartbeats
 // until something changes, or for the longest election timeout.
 //

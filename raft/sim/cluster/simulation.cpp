@@ -248,7 +248,8 @@ void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeE
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& in_flight,
                                      EventId cause, LossReason loss, MessageId original_id) {
     last_event += 1;
-    rounds.Note(RoundTracker::Effect::kTraffic);
+    const bool arrives_late = fate == MessageFate::kDelivered && in_flight.is_reordered;
+    rounds.Note(arrives_late ? RoundTracker::Effect::kDecision : RoundTracker::Effect::kTraffic);
     if (fate == MessageFate::kSent && std::holds_alternative<RequestVote>(in_flight.message.body))
         stall_detector.WatchVoteRequest(in_flight.message);
     if (record_events) RecordMessage(fate, in_flight, cause, loss, original_id);
@@ -267,7 +268,7 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& in_fligh
          MessageEvent{fate, in_flight.id, in_flight.message, in_flight.sent_at,
                       in_flight.arrival_time(), loss, original_id,
                       imported_trace ? imported_trace->RawFieldsOf(in_flight.id) : nullptr,
-                      /*input_event=*/0, in_flight.BlocksLink(options)},
+                      /*input_event=*/0, in_flight.BlocksLink(options), in_flight.is_reordered},
          imported_trace.has_value(), options.BugsOn(server_id), options.node.UsesPipelining()});
 }
 

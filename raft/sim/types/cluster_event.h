@@ -58,7 +58,8 @@ struct MessageEvent {
     // For a `kSent` message that waited for a disk write: `DeferredMessage::input_event`, since the
     // event's cause is then the write. Otherwise 0.
     EventId input_event = 0;
-    bool blocks_link = false;  // It is delayed, and later messages on its link wait behind it.
+    bool blocks_link = false;   // It is delayed, and later messages on its link wait behind it.
+    bool is_reordered = false;  // It is delayed, and later messages pass it.
 };
 
 // The stages in which a server processes one input, in order (dissertation §10.2; compare etcd's

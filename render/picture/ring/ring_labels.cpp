@@ -461,10 +461,14 @@ std::string CommandOf(const PictureView& view, const Request& request) {
     return Abbreviated(view.translator.Say(request.Name())) + SerialSuffix(view, request.serial);
 }
 
-// Returns " (S1)" if `request` has gone to another server than `latest`, and otherwise "".
+// Returns " (S1)" if the line of the card may not show the server of `request`, and otherwise "".
+// That line leads to the server of `latest`, and is left out where it would cross a partition.
 std::string ServerSuffix(const PictureView& view, const Request& request, const Request& latest) {
     const raft::NodeId server = request.last_contacted_server;
-    return request.was_sent && server != latest.last_contacted_server && view.cluster.Has(server)
+    const bool may_lack_line = request.waiting() && view.style.shows_client_messages &&
+                               !PartitionSidesOf(view.cluster).empty();
+    const bool is_unclear = may_lack_line || server != latest.last_contacted_server;
+    return request.was_sent && is_unclear && view.cluster.Has(server)
                ? " (" + view.translator.Server(server) + ")"
                : "";
 }
@@ -492,7 +496,7 @@ std::vector<Line> RequestLines(const PictureView& view, const Request& latest,
     if (listed.size() == 1) {
         const Line::Cell status = StatusOf(view, *listed[0]);
         return {{name + ": " + CommandOf(view, *listed[0]), color, true},
-                {.text = status.text,
+                {.text = status.text + ServerSuffix(view, *listed[0], latest),
                  .color = status.color,
                  .is_bold = true,
                  .has_changed = HasNewStatus(view, *listed[0])}};

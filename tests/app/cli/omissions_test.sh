@@ -18,6 +18,7 @@ has 'wait behind it' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
 has 'wait behind it' "$led; heartbeat S1; delay S1 -> S2 1s; run 5ms" run --rounds
 lacks 'wait behind it' "$led; set reorder on; heartbeat S1; delay S1 -> S2 1s; run 5ms" run
 has 'could pass' "$led; heartbeat S1; delay S1 -> S2 1s reorder; run 5ms" run
+has 'This was the delayed message' "$led; heartbeat S1; delay S1 -> S2 1s reorder; run 2s" run --rounds
 lacks 'will not arrive' "$led; heartbeat S1; delay S1 -> S2 5s reorder; crash S3;
     hold AppendEntriesReply; put x 1; run 100ms; why not S1 commit 1" run
 

@@ -437,6 +437,9 @@ TEST_CASE("ring scene: a card has a line to either side of a partition, but none
                         old_name + "\nput x 1 to " + old_name + "\ntimeout " + name +
                         "\nrun 50ms\nput x 2 to " + name + " as C2\nrun 50ms\n");
             CHECK(line_count(screen) == 2);
+            CHECK(std::ranges::any_of(SceneOf(screen).labels, [&](const SceneLabel& label) {
+                return label.content.lines.back().text == "waiting (" + old_name + ")";
+            }));
             screen.Play("crash " + name + "\n");
             CHECK(line_count(screen) == 1);
         }
