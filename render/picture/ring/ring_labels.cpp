@@ -504,11 +504,12 @@ std::vector<Line> RequestLines(const PictureView& view, const Request& latest,
     std::vector<Line> lines{
         {view.translator.Say(_("Client {client}"), {{"client", name}}), color, true}};
     for (const Request* request : listed) {
-        lines.push_back({CommandOf(view, *request) + ServerSuffix(view, *request, latest),
-                         color,
-                         false,
-                         {StatusOf(view, *request)}});
-        lines.back().has_changed = HasNewStatus(view, *request);
+        Line& line = lines.emplace_back(
+            Line{CommandOf(view, *request), color, false, {StatusOf(view, *request)}});
+        // After "waiting", the name of the card's own server does not widen the table.
+        const bool is_own = request->last_contacted_server == latest.last_contacted_server;
+        (is_own ? line.cells.front().text : line.text) += ServerSuffix(view, *request, latest);
+        line.has_changed = HasNewStatus(view, *request);
     }
     return lines;
 }
