@@ -69,7 +69,8 @@ psnr=$(compare -metric PSNR decoded.png failover.png null: 2>&1)
 [ "${psnr%.*}" -ge 33 ] || fail "the last frame of the MP4 differs from the poster: $psnr dB"
 ffmpeg -v warning -i failover.vtt failover.srt 2>err && [ ! -s err ] || fail "WebVTT: $(cat err)"
 [ "$(grep -c -- '-->' failover.srt)" = "$(grep -c -- '-->' failover.vtt)" ] || fail "cues were lost"
-grep -A1 '^00:00:00,000' failover.srt | grep 'There is no leader' >/dev/null || fail "first cue: $(cat failover.srt)"
+# The first half second shows the crash. So short a clip has no time to stop for its caption.
+grep -A1 '^00:00:00,500' failover.srt | grep 'There is no leader' >/dev/null || fail "first cue: $(cat failover.srt)"
 grep -A1 -- '--> 00:00:04,000' failover.srt | grep 'S2 is the leader of term 2' >/dev/null ||
     fail "last cue: $(cat failover.srt)"
 [ ! -e long.vtt ] || fail "a GIF got WebVTT captions"
