@@ -2,7 +2,6 @@
 // checks a JSON trace.
 
 #include <filesystem>
-#include <set>
 #include <string>
 
 #include "app/cli/common_flags.h"
@@ -149,13 +148,10 @@ void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
 
 // Returns the changed rules of `cluster` with a caveat if they have broken nothing, or else "".
 std::string ChangedRuleLines(const raft::sim::Cluster& cluster, Language language) {
-    std::set<raft::Bug> bugs;
-    for (const raft::sim::Server& server : cluster.servers()) {
-        for (const raft::Bug bug : server.node().options().bugs.List()) bugs.insert(bug);
-    }
+    const raft::BugSet& bugs = cluster.options().node.bugs;
     if (bugs.empty() || !cluster.violations().empty()) return "";
     std::string lines;
-    for (const raft::Bug bug : bugs) {
+    for (const raft::Bug bug : bugs.List()) {
         lines += raft::FormatText(_("The changed rule: {what}"),
                                   {{"what", raft::sim::SpecOf(bug).description}})
                      .In(language) +

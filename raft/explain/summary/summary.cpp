@@ -408,7 +408,7 @@ void ReduceSteps(std::vector<StepDraft>& drafts, std::size_t steps_max) {
                 i += 1;
         }
     }
-    // A whole story only loses pictures. One that lacks its beginning anyway can begin later.
+    // A complete summary keeps its sentences. One that already omits early steps omits more.
     const bool is_whole = drafts.size() <= kSummaryStepsMax &&
                           std::ranges::none_of(drafts, &StepDraft::follows_omission);
     while (drafts.size() > steps_max) {

@@ -61,7 +61,7 @@ void AddEnds(const raft::sim::ScreenTargets& targets, std::vector<Index>& indexe
 }
 
 // Returns the leader if it replicates entries while time runs, or else null. The newest entries
-// then keep their cells, because whatever a caption names is old news a moment later.
+// then keep their cells, because the caption changes too often for the cells to follow it.
 const raft::Node* LeaderOfStream(const PictureView& view) {
     const auto id = view.cluster.leader();
     if (!id || !view.subject.is_playing) return nullptr;
