@@ -284,6 +284,7 @@ Result<core::LoadedScript> ScriptFlags::Apply(core::OpenedScript opened, Languag
         opened = core::LoadedScript(damaged->valid_prefix);
     }
     auto& loaded = std::get<core::LoadedScript>(opened);
+    for (const raft::LocalizedText& warning : loaded.warnings) ReportError(warning, language);
     if (seed) core::OverrideSeed(loaded, *seed);
     InsertAfterSetup(loaded.script, cluster.Commands());
     return std::move(loaded);

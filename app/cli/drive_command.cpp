@@ -64,7 +64,11 @@ Result<int> DriveMain(CommandLine& args) {
     for (const std::string& line : cluster.Lines()) driver.PrintAnswer(line, discard);
     for (std::string line; FlushStdout() && ReadLine(line);) {
         if (line.size() > kInputBytesMax)
-            return Error{_("the input line is too long; drive reads one command per line")};
+            return Error{raft::FormatText(_("the input line is too long, more than {most} MB; "
+                                            "drive reads one command per line"),
+                                          {{"most", kInputBytesMax >> 20U}})};
+        if (const auto warning = raft::sim::WarningAbout(line); !warning.empty())
+            ReportError(warning, args.language());
         driver.PrintAnswer(line, Print);
     }
     return 0;

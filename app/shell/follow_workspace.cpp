@@ -103,6 +103,14 @@ void FollowSideRun(Workspace& workspace, views::UiState& ui) {
     workspace.place().in_present_mode = true;
 }
 
+void ShowWarnings(const std::vector<raft::LocalizedText>& warnings, views::UiState& ui) {
+    if (warnings.empty()) return;
+    ui.toast_text =
+        raft::FormatText(warnings.size() == 1 ? _("{what}.") : _("{what} (other warnings: {n})."),
+                         {{"what", warnings.front()}, {"n", warnings.size() - 1}})
+            .In(ui.settings.language);
+}
+
 }  // namespace
 
 void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
@@ -114,6 +122,7 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
         if (!workspace.MarkIntroduced())
             IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
+    ShowWarnings(workspace.TakeWarnings(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
     EndUnfitModes(workspace);

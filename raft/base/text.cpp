@@ -5,7 +5,10 @@
 #include <utf8/unchecked.h>
 
 #include <algorithm>
+#include <array>
+#include <cstdio>
 #include <iterator>
+#include <utility>
 
 namespace raft {
 
@@ -83,6 +86,41 @@ std::vector<Utf8Char> Utf8Chars(std::string_view text) {
 std::string_view TruncateUtf8(std::string_view text, std::size_t size) {
     while (size > 0 && size < text.size() && !IsUtf8LeadByte(text[size])) --size;
     return text.substr(0, size);
+}
+
+std::optional<std::string_view> AsciiLookalike(char32_t code) {
+    // The full-width forms are in the order of ASCII.
+    constexpr std::string_view kPrintable =
+        "!\"#$%&'()*+,-./0123456789:;<=>?@ABCDEFGHIJKLMNOPQRSTUVWXYZ[\\]^_`"
+        "abcdefghijklmnopqrstuvwxyz{|}~";
+    // As \x, these do not count among the characters of our texts, which the fonts must have.
+    constexpr std::pair<std::u32string_view, std::string_view> kLookalikes[] = {
+        {U"\x00A0\x2028\x2029\x202F\x205F\x3000", " "},
+        {U"\x00AD\x200B\x200E\x200F\x202A\x202C\x2060\xFEFF", ""},
+        {U"\x00AB\x00BB\x201C\x201D\x201E\x300C\x300D", "\""},
+        {U"\x2018\x2019", "'"},
+        {U"\x2010\x2011\x2012\x2013\x2014\x2212", "-"},
+        {U"\x2192\xF0E0", "->"},  // Word makes the second from "-->".
+        {U"\x300B", ">"},
+        {U"\x2026", ".."},
+        {U"\x3001", ","},
+        {U"\x3002", "."},
+        {U"\x3010", "["},
+        {U"\x3011", "]"},
+        {U"\x00B5", "u"}};
+    if (code < 0xA0) return std::nullopt;
+    if (code >= 0xFF01 && code <= 0xFF5E) return kPrintable.substr(code - 0xFF01, 1);
+    if (code >= 0x2000 && code <= 0x200A) return " ";
+    for (const auto& [codes, ascii] : kLookalikes) {
+        if (codes.find(code) != std::u32string_view::npos) return ascii;
+    }
+    return std::nullopt;
+}
+
+std::string CodePointName(char32_t code) {
+    std::array<char, 16> name{};
+    std::snprintf(name.data(), name.size(), "U+%04X", static_cast<unsigned>(code));
+    return name.data();
 }
 
 std::vector<std::size_t> SentenceEnds(std::string_view text) {

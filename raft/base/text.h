@@ -87,6 +87,13 @@ struct Utf8Char {
 // Converts UTF-16 to UTF-8. The result is unspecified at an unpaired surrogate, and may be invalid.
 [[nodiscard]] std::string Utf16ToUtf8(std::u16string text);
 
+// Returns the ASCII text that `code` is easily taken for: " " for an unusual space, "" for an
+// invisible character, "," for a full-width comma. Returns nullopt for ASCII and for all others.
+[[nodiscard]] std::optional<std::string_view> AsciiLookalike(char32_t code);
+
+// Returns "U+00A0" for 0xA0.
+[[nodiscard]] std::string CodePointName(char32_t code);
+
 // Returns whether `code` is a C0 or C1 control character or DEL. Tab and newline are among them.
 [[nodiscard]] constexpr bool IsControlChar(char32_t code) {
     return code < 0x20 || (code >= 0x7F && code < 0xA0);

@@ -29,6 +29,7 @@ raftarium_library(raft_sim
     script/command_table.cpp
     script/display_settings.cpp
     script/help.cpp
+    script/lookalikes.cpp
     script/script.cpp
     script/server_names.cpp
     script/token_reader.cpp

@@ -166,8 +166,8 @@ struct TypedInput {
     std::optional<raft::sim::SyntaxError> error{};
     // The line is well-formed, and `error` says why it cannot run here.
     bool is_unavailable = false;
-    std::string canonical_text{};  // The line in canonical form.
-    MsgId description{};
+    std::string canonical_text{};       // The line in canonical form.
+    raft::LocalizedText description{};  // Of the command, or else a warning about the line.
 };
 // Parses a command, or a query such as `why` whose intent opens the view that answers it. A write
 // may be spelled as on screen: `x = 3`. A blank line gives neither an intent nor an error.

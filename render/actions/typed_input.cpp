@@ -7,6 +7,7 @@
 #include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lookalikes.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/experiment/experiment_plan.h"
@@ -94,8 +95,12 @@ std::string WithWriteAsCommand(const View& view, std::string_view line) {
 }  // namespace
 
 TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
-    const std::string text = WithWriteAsCommand(view, typed_text);
     const NamesInScope scope(view);
+    // A command that is well-formed as it was typed means the same as in a script.
+    raft::LocalizedText warning = sim::WarningAbout(typed_text, scope.parse_context());
+    const std::string text = warning.empty()
+                                 ? WithWriteAsCommand(view, sim::WithPlainSpaces(typed_text))
+                                 : std::string(typed_text);
     sim::TokenReader reader(text, scope.parse_context());
     const std::size_t command_offset = reader.Offset();
     const sim::CommandSpec* const spec = sim::FindCommand(reader.TakeAnyWord());
@@ -123,7 +128,7 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
         // The canonical form has ids, which the window does not show for named servers.
         typed.canonical_text =
             scope.server_names.empty() ? sim::Print(std::get<sim::Command>(*parsed)) : text;
-        typed.description = spec->description;
+        typed.description = warning.empty() ? spec->description : std::move(warning);
     }
     return typed;
 }

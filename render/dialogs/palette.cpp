@@ -14,6 +14,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lookalikes.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
 #include "render/course/search.h"
@@ -40,7 +41,8 @@ struct PaletteRow {
     bool is_command = false;
     // `description` is the point of the row, so a first click only selects it.
     bool is_answer = false;
-    int error_column = 0;  // From 1 if the row reports a syntax error, and otherwise 0.
+    bool has_warning = false;  // `description` is a warning, which takes the place of the help.
+    int error_column = 0;      // From 1 if the row reports a syntax error, and otherwise 0.
 };
 
 // The names of the servers, the bookmarks and the branches.
@@ -149,11 +151,12 @@ class PaletteRows {
                              .title = typed_input.canonical_text,
                              .description = typed_input.description.In(language),
                              .intent = typed_input.intent,
-                             .is_command = true});
+                             .is_command = true,
+                             .has_warning = !raft::sim::WarningAbout(text_).empty()});
         }
         // The search corrects a mistyped keyword too, and weighs it against the other results.
         const std::string prefix = raft::ToLower(raft::Trim(text_));
-        for (const auto& completion : raft::sim::Suggest(text_, scope_.parse_context())) {
+        for (const auto& completion : raft::sim::Suggest(plain_text_, scope_.parse_context())) {
             if (!has_keyword_ && !completion.line.starts_with(prefix)) continue;
             rows_.push_back({.kind_label = _("command"),
                              .title = completion.display_text,
@@ -166,10 +169,13 @@ class PaletteRows {
     // Returns whether the text only begins like a command, and is really a search for `result`:
     // "Add a bookmark", "heartbeat interval", or a question.
     [[nodiscard]] bool IsSearchFor(const SearchResult& result) const {
-        const std::string line = raft::ToLower(raft::Trim(text_));
+        const std::string line = raft::ToLower(raft::Trim(plain_text_));
         if (line == FirstWord(line)) return false;
         const bool is_faq = result.kind == SearchResult::Kind::kQuestion;
-        if (line.ends_with('?') || (is_faq && FirstWord(line) == "why")) return true;
+        // "why" is a command too.
+        if (line.ends_with('?') ||
+            (raft::course::IsWordedAsQuestion(line) && (is_faq || FirstWord(line) != "why")))
+            return true;
         const auto is_in_title = [&](Language language) {
             const std::string title = raft::ToLower(result.title.In(language));
             // The article is often left out: "change rule", "change rules".
@@ -261,13 +267,15 @@ class PaletteRows {
     const View& view_;
     std::string_view text_;
     NamesInScope scope_;
-    bool has_keyword_ = raft::sim::FindCommand(FirstWord(text_)) != nullptr;
+    std::string plain_text_ = raft::sim::WithPlainSpaces(text_);
+    bool has_keyword_ = raft::sim::FindCommand(FirstWord(plain_text_)) != nullptr;
     std::vector<PaletteRow> rows_{};
 };
 
 // Returns the help text for a row's command. After `set` or `help`, returns the help for
 // the topic that follows, such as the option in `set loss 5%`.
 std::string PaletteHelp(const PaletteRow& row, Language language) {
+    if (row.has_warning) return "";
     const std::string& text = row.completion.empty() ? row.title : row.completion;
     const std::string word = FirstWord(text);
     if (word == "set" || word == "help") {

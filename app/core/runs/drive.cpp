@@ -15,6 +15,7 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/monitors/goal.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/lookalikes.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/model_check/model_check_job.h"
@@ -281,7 +282,8 @@ Json JsonDriver::Begin(std::string_view line) {
     reported_events_.clear();
     resimulated_events_.clear();
     const raft::sim::ParseContext parse_context = ParseContextOf(cluster());
-    TokenReader reader(line, parse_context);
+    const std::string plain_line = raft::sim::WithPlainSpaces(line);
+    TokenReader reader(plain_line, parse_context);
     reader.SetLeader(RunningLeader(cluster()).value_or(raft::NodeId{}));
     const auto* command_spec = raft::sim::FindCommand(reader.TakeAnyWord());
     if (command_spec != nullptr && command_spec->is_query()) {
@@ -289,7 +291,7 @@ Json JsonDriver::Begin(std::string_view line) {
         if (!reader.failed()) return reply;
         const TokenReader::Error& error = *reader.error();
         return Failure(CodeName(error.code), error.text.english(),
-                       raft::sim::ColumnAt(line, error.offset));
+                       raft::sim::ColumnAt(plain_line, error.offset));
     }
     const auto parsed = raft::sim::ParseLine(line, parse_context);
     history_->ClearEvents();

@@ -169,6 +169,19 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
     return raft::FormatText(_("The {n} commands before it are valid."), {{"n", command_count}});
 }
 
+// `script` was parsed from `text`.
+std::vector<raft::LocalizedText> WarningsAbout(const raft::sim::Script& script,
+                                               const std::string& source, std::string_view text) {
+    std::vector<raft::LocalizedText> warnings = script.warnings;
+    if (auto misplaced = raft::course::WarningAboutHeader(text, script); !misplaced.empty())
+        warnings.push_back(std::move(misplaced));
+    for (raft::LocalizedText& warning : warnings) {
+        warning = raft::FormatText(_("{source}: {sentence}"),
+                                   {{"source", ShownPath(source)}, {"sentence", warning}});
+    }
+    return warnings;
+}
+
 // Returns null unless `script`, which was parsed from `text`, is a challenge.
 std::shared_ptr<const raft::course::Challenge> ChallengeIn(const raft::sim::Script& script,
                                                            const std::string& source,
@@ -222,6 +235,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
                         .next_lesson_teaser = metadata.next_lesson_teaser,
                         .script = std::get<raft::sim::Script>(std::move(parsed)),
                         .source_text = std::string(text)};
+    loaded.warnings = WarningsAbout(loaded.script, source, text);
     loaded.challenge = ChallengeIn(loaded.script, source, text);
     if (loaded.challenge != nullptr) {
         loaded.kind = RunKind::kChallenge;

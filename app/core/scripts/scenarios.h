@@ -54,7 +54,8 @@ struct LoadedScript {
     raft::LocalizedText coding_advice{};
     std::string taught_in_lesson{};
     raft::LocalizedText next_lesson_teaser{};
-    raft::sim::Script script{};  // Of a challenge, only the start.
+    raft::sim::Script script{};                   // Of a challenge, only the start.
+    std::vector<raft::LocalizedText> warnings{};  // About its text. Each names the source and line.
     // Set for a challenge, and for a saved attempt at one.
     std::shared_ptr<const raft::course::Challenge> challenge{};
     std::string source_text{};  // Empty for a sandbox, an autosave and a part of a damaged script.

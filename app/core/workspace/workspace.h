@@ -101,6 +101,8 @@ class Workspace {
     void FollowLook(views::Settings& settings);
     // Shows the script on screen in Present mode. Below a tool, that waits for the return.
     void PresentScript();
+    // Returns the warnings about the text of the script that was opened last, but only once.
+    std::vector<raft::LocalizedText> TakeWarnings() { return std::exchange(untold_warnings_, {}); }
     // Sets `OpenRun::is_introduced` of the script on screen, and returns its previous value.
     bool MarkIntroduced() { return std::exchange(stack_[script_index()].is_introduced, true); }
 
@@ -258,6 +260,7 @@ class Workspace {
     Analyses analyses_{};
     std::deque<views::WorkspaceIntent> deferred_intents_{};
     std::optional<DamagedScript> load_failure_{};
+    std::vector<raft::LocalizedText> untold_warnings_{};
     raft::LocalizedText save_error_{};
     bool quit_requested_ = false;
 };

@@ -59,6 +59,8 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
         return Done{};
     }
     NoteLoaded(next);
+    if (const LoadedScript& script = next.run->script(); !script.is_resumed)
+        untold_warnings_ = script.warnings;
     next.run->lesson().SetNarrates(run().lesson().narrates());
     Show(std::move(next), loaded.placement);
     // A side run returns to its page, and not to the screen from which a link has opened both.

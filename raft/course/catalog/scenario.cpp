@@ -16,10 +16,28 @@ namespace raft::course {
 
 namespace {
 
-// Returns the rest of `comment` if it starts with `word`.
+// Removes the whitespace at the start of `text`, including unusual spaces.
+std::string_view WithoutIndent(std::string_view text) {
+    while (!text.empty()) {
+        const auto [code, bytes] = FirstUtf8Char(text);
+        if (!Trim(AsciiLookalike(code).value_or(bytes)).empty()) break;
+        text.remove_prefix(bytes.size());
+    }
+    return text;
+}
+
+// Returns the rest of `comment` if it starts with `word`, which is in lower case. Case, spaces and
+// the width of a colon do not matter.
 std::optional<std::string> AfterWord(std::string_view word, std::string_view comment) {
-    if (!comment.starts_with(word)) return std::nullopt;
-    return std::string(Trim(comment.substr(word.size())));
+    for (const char expected : word) {
+        if (expected == ' ') continue;
+        comment = WithoutIndent(comment);
+        const auto [code, bytes] = FirstUtf8Char(comment);
+        if (!EqualsIgnoreCase(AsciiLookalike(code).value_or(bytes), {&expected, 1}))
+            return std::nullopt;
+        comment.remove_prefix(bytes.size());
+    }
+    return std::string(Trim(WithoutIndent(comment)));
 }
 
 // Appends a continuation line. Chinese text is joined without a space.
@@ -49,21 +67,21 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         const auto codes = SplitWords(*covers);
         scenario.topic_and_misconception_codes.assign(codes.begin(), codes.end());
     } else if (const auto names = AfterWord("names:", comment)) {
-        scenario.use_student_names = *names == "class";
+        scenario.use_student_names = EqualsIgnoreCase(*names, "class");
     } else if (const auto source = AfterWord("source:", comment)) {
         scenario.source_url = *source;
     } else if (const auto view = AfterWord("view:", comment)) {
-        scenario.dock_view_id = *view;
+        scenario.dock_view_id = ToLower(*view);
     } else if (const auto open = AfterWord("open:", comment)) {
-        scenario.opens_complete = *open == "complete";
+        scenario.opens_complete = EqualsIgnoreCase(*open, "complete");
     } else if (const auto lesson = AfterWord("lesson:", comment)) {
         scenario.lesson_number = *lesson;
     } else if (const auto link = AfterWord(kAttemptField, comment)) {
         scenario.attempted_challenge_link = *link;
     } else if (const auto exercise = AfterWord("exercise:", comment)) {
-        scenario.is_exercise = *exercise == "yes";
+        scenario.is_exercise = EqualsIgnoreCase(*exercise, "yes");
     } else if (const auto example = AfterWord("example:", comment)) {
-        scenario.is_example = *example == "yes";
+        scenario.is_example = EqualsIgnoreCase(*example, "yes");
     } else if (const auto topic = AfterWord("topic:", comment)) {
         scenario.topic_id = *topic;
     } else if (const auto section = AfterWord("section:", comment)) {
@@ -71,7 +89,7 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
     } else if (const auto taught_in = AfterWord("taught-in:", comment)) {
         scenario.taught_in_lesson = *taught_in;
     } else if (const auto core = AfterWord("core:", comment)) {
-        scenario.is_core = *core == "yes";
+        scenario.is_core = EqualsIgnoreCase(*core, "yes");
     } else {
         return false;
     }
@@ -138,8 +156,10 @@ Scenario ReadScenario(std::string id, std::string_view text) {
         }
         return false;
     };
-    while (!text.empty() && text.front() == '#') {
-        const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
+    while (!text.empty()) {
+        const std::string_view line = WithoutIndent(TakeUpTo(text, '\n'));
+        if (!line.empty() && !line.starts_with('#')) break;
+        const std::string_view comment = Trim(line.substr(line.empty() ? 0 : 1));
         if (parse_translated_field(comment) || TakeField(comment, scenario)) continue;
         if (comment.empty())
             description = nullptr;  // What follows is for the reader of the script.
@@ -153,6 +173,20 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     }
     if (!scenario.lesson_number.empty()) scenario.reviewed_pages = ReadReviewedPages(scenario);
     return scenario;
+}
+
+LocalizedText WarningAboutHeader(std::string_view text, const sim::Script& script) {
+    if (script.lines.empty()) return {};
+    for (int number = 1; !text.empty(); ++number) {
+        const std::string_view line = TakeUpTo(text, '\n');
+        if (number > script.lines.front().line_number &&
+            (AfterWord("# title:", line) || AfterWord("# lesson:", line))) {
+            return FormatText(_("line {line}: this header line is ignored; move it above the first "
+                                "command"),
+                              {{"line", number}});
+        }
+    }
+    return {};
 }
 
 std::string_view ExerciseKindIn(std::string_view id) {

@@ -14,6 +14,7 @@
 #include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
+#include "raft/sim/script/lookalikes.h"
 #include "raft/sim/script/server_names.h"
 
 namespace raft::sim {
@@ -36,17 +37,49 @@ SyntaxError ErrorAt(std::string_view line, int line_number, const TokenReader::E
             .code = error.code};
 }
 
-std::optional<ParseResult> ParseLineAt(TokenReader& reader, int line_number) {
-    const std::string_view line = reader.line();
-    if (const std::optional<std::size_t> invalid_at = FindInvalidUtf8(line)) {
-        return ErrorAt(line, line_number, {*invalid_at, _("the text is not valid UTF-8")});
-    }
+// Returns nullopt for a blank line or a comment. The result is meaningless if `reader` fails.
+std::optional<Command> ReadWholeLine(TokenReader& reader) {
     if (reader.AtEnd()) return std::nullopt;
-
     Command command = ParseCommand(reader);
     reader.TakeEnd();
-    if (reader.failed()) return ErrorAt(line, line_number, *reader.error());
     return command;
+}
+
+// Returns the error of `failed`, or else its cause, if that is a character which is hard to see.
+TokenReader::Error CauseOfError(const TokenReader& failed, const ParseContext& context) {
+    const std::string_view line = failed.line();
+    const TokenReader::Error& error = *failed.error();
+    for (const Suspect& suspect : SuspectsIn(line)) {
+        TokenReader corrected(suspect.corrected_line, context);
+        ReadWholeLine(corrected);
+        if (!corrected.failed() ||
+            ColumnAt(corrected.line(), corrected.error()->offset) > ColumnAt(line, error.offset))
+            return suspect.error;
+    }
+    return WithStrayCharacter(line, error);
+}
+
+struct ParsedLine {
+    std::optional<ParseResult> result{};  // Nullopt for a blank line or a comment.
+    std::string text{};                   // As in `Script::Line`.
+    LocalizedText warning{};
+};
+
+ParsedLine ParseLineAt(std::string_view line, const ParseContext& context, int line_number) {
+    if (const std::optional<std::size_t> invalid_at = FindInvalidUtf8(line))
+        return {ErrorAt(line, line_number, {*invalid_at, _("the text is not valid UTF-8")})};
+    TokenReader reader(line, context);
+    const std::optional<Command> command = ReadWholeLine(reader);
+    if (reader.failed()) {
+        // Only now, because a saved run may have such a space within a word.
+        if (const std::string plain = WithPlainSpaces(line); plain != line)
+            return ParseLineAt(plain, context, line_number);
+        return {ErrorAt(line, line_number, CauseOfError(reader, context))};
+    }
+    if (!command) return {};
+    const auto ambiguity = AmbiguityIn(line);
+    return {*command, reader.TextWithIds(0, line.size()),
+            ambiguity ? ErrorAt(line, line_number, *ambiguity).error : LocalizedText()};
 }
 
 }  // namespace
@@ -55,9 +88,12 @@ SyntaxError ToSyntaxError(const TokenReader& reader) {
     return ErrorAt(reader.line(), 0, *reader.error());
 }
 
-std::optional<ParseResult> ParseLine(std::string_view line, ParseContext context) {
-    TokenReader reader(line, std::move(context));
-    return ParseLineAt(reader, 0);
+std::optional<ParseResult> ParseLine(std::string_view line, const ParseContext& context) {
+    return ParseLineAt(line, context, 0).result;
+}
+
+LocalizedText WarningAbout(std::string_view line, const ParseContext& context) {
+    return AmbiguityIn(line) ? ParseLineAt(line, context, 0).warning : LocalizedText();
 }
 
 namespace {
@@ -268,9 +304,9 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         const std::string_view line = TakeUpTo(text, '\n');
         if (const LocalizedText format_error = WhyFormatIsUnsupported(line); !format_error.empty())
             return ErrorAt(line, line_number, {0, format_error});
-        TokenReader reader(line, context);
-        std::optional<ParseResult> parsed = ParseLineAt(reader, line_number);
+        auto [parsed, line_text, warning] = ParseLineAt(line, context, line_number);
         if (!parsed) continue;
+        if (!warning.empty()) script.warnings.push_back(std::move(warning));
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return *error;
         auto& command = std::get<Command>(*parsed);
         context.server_count = ServersAfter(command, context.server_count);
@@ -298,7 +334,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         const auto* const choice = command.As<Choice>();
         if (choice != nullptr) servers_at_choice.emplace(choice->scene_name, context.server_count);
         auto& lines = script.scenes.empty() ? script.lines : script.scenes.back().lines;
-        lines.push_back({line_number, reader.TextWithIds(0, line.size()), command});
+        lines.push_back({line_number, std::move(line_text), command});
     }
     if (auto error_found = ValidateLesson(script, script.lines)) return *error_found;
     for (Script::NamedScene& scene : script.scenes) {

@@ -3,7 +3,7 @@
 // Words are separated by whitespace. `#` starts a comment unless a digit follows: #17 is a message
 // id. Names and values with characters other than letters, digits and a few symbols are written in
 // double quotes, with the escapes \" \\ \n \t \r. Server ids, client ids and keywords are
-// case-insensitive.
+// case-insensitive. A line that is malformed as it stands is read again with plain spaces.
 #pragma once
 
 #include <charconv>
@@ -69,7 +69,9 @@ using ParseResult = std::variant<Command, SyntaxError>;
 
 // Parses one line, given without its newline. Returns nullopt for a blank line or a comment.
 [[nodiscard]] std::optional<ParseResult> ParseLine(std::string_view line,
-                                                   ParseContext context = {});
+                                                   const ParseContext& context = {});
+// Returns why a well-formed line may not mean what it seems to, with the column; else nothing.
+[[nodiscard]] LocalizedText WarningAbout(std::string_view line, const ParseContext& context = {});
 
 // Returns one script line that parses to an equal command.
 [[nodiscard]] std::string Print(const Command& command);
@@ -87,6 +89,7 @@ struct Script {
     };
     std::vector<Line> lines{};
     std::vector<NamedScene> scenes{};  // The sections after `scene` lines, which choices lead to.
+    std::vector<LocalizedText> warnings{};  // As from `WarningAbout`, with their line numbers.
 };
 
 // Parses a script, or returns its first error. Tracks which servers exist through `cluster` lines

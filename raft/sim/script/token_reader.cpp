@@ -181,7 +181,8 @@ std::string TokenReader::ReadQuoted() {
         const char next = offset_ + 1 < line_.size() ? line_[offset_ + 1] : '\0';
         const std::size_t escape_index = std::string_view("\"\\ntr").find(next);
         if (next == '\0' || escape_index == std::string_view::npos) {
-            Fail(offset_, _("in a string, \\ must be followed by one of \" \\ n t r"));
+            Fail(offset_, _("in a string, \\ must be followed by one of \" \\ n t r; write \\\\ "
+                            "for a backslash"));
             return {};
         }
         text += "\"\\\n\t\r"[escape_index];

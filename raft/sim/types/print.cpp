@@ -360,12 +360,19 @@ std::size_t WordLength(std::string_view text, std::size_t at) {
     return end - at;
 }
 
+bool ResemblesDelimiter(char32_t code) {
+    const auto ascii = AsciiLookalike(code);
+    return ascii && WordLength(*ascii, 0) == 0;
+}
+
 bool IsBareWord(std::string_view text) {
-    const auto is_printable = [](char c) {
-        return static_cast<unsigned char>(c) > 0x20 && c != 0x7f;
-    };
-    return !text.empty() && WordLength(text, 0) == text.size() &&
-           std::all_of(text.begin(), text.end(), is_printable);
+    if (text.empty() || WordLength(text, 0) != text.size()) return false;
+    while (!text.empty()) {
+        const auto [code, bytes] = FirstUtf8Char(text);
+        if (code <= 0x20 || code == 0x7f || ResemblesDelimiter(code)) return false;
+        text.remove_prefix(bytes.size());
+    }
+    return true;
 }
 
 LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second) {

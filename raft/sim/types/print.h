@@ -49,6 +49,8 @@ namespace raft::sim {
 [[nodiscard]] bool IsBlank(char c);
 // Returns the length in bytes of the word that starts at `text[at]`; 0 if none starts there.
 [[nodiscard]] std::size_t WordLength(std::string_view text, std::size_t at);
+// Whether a word may contain `code`, although it is invisible or looks like what ends a word.
+[[nodiscard]] bool ResemblesDelimiter(char32_t code);
 // Whether `text` can be used as a name or value without quotes.
 [[nodiscard]] bool IsBareWord(std::string_view text);
 

@@ -223,9 +223,10 @@ TEST_CASE("palette: a click runs an item, and the dialog fits the smallest windo
 
 TEST_CASE("palette: a question gets an answer, even if it starts with a keyword") {
     for (const char* question : {"What happens to uncommitted entries?", "why uncommitted entries",
+                                 "restart what happens to uncommitted entries",
                                  "crash with uncommitted entries", "未提交的日志会丢失吗"}) {
         OpenPalette palette(question);
-        // After any other keyword than "why", the first row is the command's error.
+        // Without a word such as "why", the first row is the command's error.
         if (question[0] == 'c') palette.Press(ImGuiKey_DownArrow);
         CHECK(palette.ShowsText("depending on who is elected"));
         CHECK(palette.Enter() == Intents{OpenScenario{.path = "figure-8", .is_on_top = true}});
@@ -233,6 +234,13 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
     CHECK(OpenPalette("xyzzy plugh").ShowsText("No results."));
     CHECK(OpenPalette("set heartbeat fast").ShowsText("expected"));
     CHECK(OpenPalette("sttings").ShowsText("Settings"));
+}
+
+TEST_CASE("palette: an unusual space is a space, or else gets a warning") {
+    CHECK(OpenPalette("crash\u3000S2").Enter() == Intents{RunCommandText{"crash S2"}});
+    CHECK(OpenPalette("x\u00A0=\u00A03").Enter() == Intents{RunCommandText{"put x 3"}});
+    CHECK(OpenPalette("put x 1\u3000to\u3000S2").ShowsText("U+3000"));
+    CHECK(OpenPalette("cut S1 –> S2").ShowsText("U+2013"));
 }
 
 TEST_CASE("palette: the footer offers Enter only for a row that runs something") {

@@ -259,6 +259,20 @@ TEST_CASE("scenarios: a script's header comments give its title, topics and desc
     CHECK(plain.description.In(kChinese) == "It says");
 }
 
+TEST_CASE("scenarios: a header line is read in any case and spacing, or gets a warning") {
+    for (const std::string header : {"# Title: Hello", "#TITLE：Hello", "\n  # title : Hello\r",
+                                     "#\u00A0title:\u3000Hello", "# about: A\n\n# title: Hello"}) {
+        const auto loaded = core::LoadScriptText("a.raft", header + "\ncluster 3\n");
+        CHECK_MESSAGE(loaded.value().title.english() == "Hello", header);
+        CHECK(loaded.value().warnings.empty());
+    }
+    const auto late = core::LoadScriptText("a.raft", "seed 1\n# Title: Hello\n");
+    REQUIRE(late.value().warnings.size() == 1);
+    CHECK(late.value().warnings[0].english().starts_with("a.raft: line 2: this header line"));
+    for (const raft::course::Scenario& scenario : core::Scenarios())
+        CHECK_MESSAGE(core::LoadBuiltin(scenario.id).value().warnings.empty(), scenario.id);
+}
+
 TEST_CASE("scenarios: the chapters list each demonstration once, in topic order") {
     const std::vector<raft::course::Scenario>& all = core::Scenarios();
     const std::vector<raft::course::Topic>& course = core::Course();

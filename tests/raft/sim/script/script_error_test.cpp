@@ -62,7 +62,8 @@ constexpr Row kWords[] = {
      "expected main, question, invitation, not-raft, about PART ... or the end of the line, found "
      "a string in quotes"},
     {"say \"hello", 5, "this string has no closing quote"},
-    {"say \"a\\b\"", 7, "in a string, \\ must be followed by one of \" \\ n t r"},
+    {"say \"a\\b\"", 7,
+     "in a string, \\ must be followed by one of \" \\ n t r; write \\\\ for a backslash"},
     {"say", 4, "expected a string in double quotes, found the end of the line"},
     {"at 5ms run 3ms", 8, "\"run\" cannot be scheduled with \"at\", because it changes the time"},
     {"at 5ms at 6ms crash S1", 8,
