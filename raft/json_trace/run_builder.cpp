@@ -62,6 +62,12 @@ void ExtendCommitted(std::vector<Entry>& committed, const WholeLog& log, Index l
         committed.push_back(log.entries[committed.size()]);
 }
 
+LocalizedText LogsTooLong() {
+    return FormatText(_("a log may reach index {index}, and the logs may get {most} entries in "
+                        "all; use a shorter run"),
+                      {{"index", kTraceLogMax}, {"most", kLogEntriesMax}});
+}
+
 LocalizedText AtLine(const std::vector<std::string>& files, const TraceEvent& location,
                      LocalizedText sentence) {
     return FormatText(_("{file}: line {line}: {sentence}"), {{"file", files[location.file_index]},
@@ -295,6 +301,14 @@ void RunBuilder::AddState(const TraceLine& line, TraceEvent location, bool resta
 void RunBuilder::AddVoteAndCommit(const TraceLine& line, TraceEvent location) {
     Server& server = servers_[Number(location.server) - 1];
     if (line.voted_for) {
+        if (!members_.empty() && !line.voted_for->empty() && line.voted_for != "S0" &&
+            Find(*line.voted_for) == nullptr) {
+            Warn(
+                location,
+                FormatText(
+                    _("the vote is for \"{name}\", which is not a member, and has no earlier line"),
+                    {{"name", *line.voted_for}}));
+        }
         const NodeId vote = line.voted_for == "S0" ? kZeroOrNobody : IdOf(*line.voted_for);
         location.follows_restart = std::exchange(server.awaits_vote, false);
         location.peer = vote;
@@ -345,6 +359,10 @@ void RunBuilder::AddLog(const TraceLine& line, const TraceEvent& location) {
         Warn(location, _("entries of term 0 are drawn as gaps, and not compared; if the first is a "
                          "placeholder at index 0, print \"from\": 0"));
     }
+    if (!entries.empty() && line.term && entries.back().term > *line.term) {
+        Warn(location, _("this log has an entry of a later term than \"term\"; if an entry begins "
+                         "with its index, print [term, command] instead"));
+    }
     const Index old_snapshot = std::exchange(server.snapshot_index, snapshot);
     const Index dropped_count = snapshot < old_snapshot ? log.size() : snapshot - old_snapshot;
     log.erase(log.begin(), log.begin() + static_cast<std::ptrdiff_t>(
@@ -361,7 +379,7 @@ void RunBuilder::AddLog(const TraceLine& line, const TraceEvent& location) {
                                    {{"first", snapshot + 1}, {"last", snapshot + log.size() + 1}}));
     }
     if (from + entries.size() > kTraceLogMax + 1 || log_entry_count_ > kLogEntriesMax)
-        return DropLogs(location, _("the logs are too long; use a shorter run"));
+        return DropLogs(location, LogsTooLong());
     const auto [stale, fresh] =
         std::mismatch(log.begin() + static_cast<std::ptrdiff_t>(from - snapshot - 1), log.end(),
                       entries.begin(), entries.end());
@@ -483,8 +501,7 @@ void RunBuilder::ResolveSnapshots() {
             log.Trust(event.index);
         }
         if (!event.Is(kChangesLog)) continue;
-        if (snapshot_index > kTraceLogMax)
-            return DropLogs(event, _("the logs are too long; use a shorter run"));
+        if (snapshot_index > kTraceLogMax) return DropLogs(event, LogsTooLong());
         // A snapshot holds only committed entries, which a leader of its term or a later one has
         // (§5.4).
         for (const WholeLog& other : logs) {
@@ -519,8 +536,7 @@ void RunBuilder::ResolveSnapshots() {
             Entries({log.entries.begin() + static_cast<std::ptrdiff_t>(first_changed - 1),
                      log.entries.end()});
         log_entry_count_ += event.entries.size();
-        if (log_entry_count_ > 2 * kLogEntriesMax)
-            return DropLogs(event, _("the logs are too long; use a shorter run"));
+        if (log_entry_count_ > 2 * kLogEntriesMax) return DropLogs(event, LogsTooLong());
     }
 }
 
@@ -630,9 +646,11 @@ void RunBuilder::AddCaveats() {
     }
     if (truncated_at_) {
         run_.is_complete = false;
-        run_.caveats.push_back(
-            AtLine(run_.file_names, *truncated_at_,
-                   _("the run is too long; it is analyzed only up to this line")));
+        run_.caveats.push_back(AtLine(
+            run_.file_names, *truncated_at_,
+            FormatText(
+                _("the run has more than {most} events; it is analyzed only up to this line"),
+                {{"most", kEventsMax}})));
     }
     if (run_.first_term_decrease && !run_.has_verdict) {
         run_.caveats.push_back(AtLine(
@@ -669,8 +687,8 @@ void RunBuilder::Check() {
 TraceRun RunBuilder::Finish(const std::vector<std::string>& files) {
     run_.file_names = files;
     run_.has_timestamps = first_at_.has_value();
-    constexpr Micros kOneDayInMicros = 86'400 * kSecond;
-    if (first_at_ > kOneDayInMicros) run_.starts_at = *first_at_;
+    // A clock that began with the run keeps its times, so that they can be found in the file.
+    if (first_at_ > kSecond) run_.starts_at = *first_at_;
     run_.has_one_clock &= run_.has_timestamps || files.size() == 1;
     ResolveVotesForZero();
     NumberServers();

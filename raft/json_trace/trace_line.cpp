@@ -5,6 +5,7 @@
 #include <cmath>
 #include <initializer_list>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <utility>
 
 #include "raft/base/text.h"
@@ -16,7 +17,7 @@ namespace {
 constexpr std::uint64_t kTraceNumberLimit = 1'000'000'000'000;
 constexpr int kTraceDepthMax = 64;
 constexpr std::size_t kTraceFieldsMax = 300;
-constexpr MsgId kWholeNumber = _("a non-negative integer");
+constexpr MsgId kWholeNumber = _("a non-negative integer below 10^12");
 
 // Unlike `ordered_json`, this type is parsed and destroyed without recursion.
 using JsonValue = nlohmann::json;
@@ -48,9 +49,15 @@ JsonValue TakeFirstObject(std::string_view& text) {
 // suffix, so that different values stay different.
 std::string PlainValue(const JsonValue& value) {
     const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+    constexpr std::size_t kLengthMax = 40;  // In characters.
     std::string plain;
-    for (const char c : text) {
-        if (c >= ' ' && c <= '~' && c != '"' && c != '\\' && plain.size() < 40) plain += c;
+    std::size_t length = 0;
+    for (std::string_view rest = text; !rest.empty() && length < kLengthMax;) {
+        const auto [code, bytes] = FirstUtf8Char(rest);
+        rest.remove_prefix(bytes.size());
+        if (IsControlChar(code) || code == '"' || code == '\\') continue;
+        plain += bytes;
+        length += 1;
     }
     if (plain == text) return plain;
     return plain + "~" + std::to_string(static_cast<std::uint32_t>(Fnv1a(text)));
@@ -60,6 +67,10 @@ bool ReadWholeNumber(const JsonValue& value, std::uint64_t& number) {
     if (!value.is_number_unsigned()) return false;
     number = value.get<std::uint64_t>();
     return number < kTraceNumberLimit;
+}
+
+bool IsName(const JsonValue& value) {
+    return value.is_string() || value.is_number_integer();
 }
 
 std::string ServerNameOf(const JsonValue& value) {
@@ -87,7 +98,7 @@ bool ReadTraceLog(const JsonValue& value, std::vector<Entry>& entries) {
     for (const JsonValue& item : value) {
         Entry& entry = entries.emplace_back();
         const JsonValue& term = item.is_array() && !item.empty() ? item[0] : item;
-        if (!ReadWholeNumber(term, entry.term)) return false;
+        if (!ReadWholeNumber(term, entry.term) || item.size() > 2) return false;
         if (item.size() >= 2 && entry.term > 0) entry.payload = CommandOfValue(item[1]);
     }
     return true;
@@ -101,6 +112,25 @@ std::optional<std::size_t> PositionAmong(const JsonValue& value,
         keywords, [&](std::string_view word) { return EqualsIgnoreCase(text, word); });
     if (found == keywords.end()) return std::nullopt;
     return static_cast<std::size_t>(found - keywords.begin());
+}
+
+// Returns whether the value of "vote" says that there is none, in the words of any language.
+bool MeansNoVote(const JsonValue& value) {
+    return value.is_null() || (value.is_number() && value < 0) ||
+           PositionAmong(value, {"", "-1", "none", "null", "nil"});
+}
+
+// Returns `value` with the keys of an object in lower case, which Go prints with a capital.
+JsonValue WithLowerCaseKeys(JsonValue value) {
+    const auto has_capital = [](const auto& member) {
+        return member.first != ToLower(member.first);
+    };
+    auto* const members = value.get_ptr<JsonValue::object_t*>();
+    if (members == nullptr || std::ranges::none_of(*members, has_capital)) return value;
+    JsonValue::object_t lowered;
+    for (auto& [key, member] : *members)
+        lowered[members->contains(ToLower(key)) ? key : ToLower(key)] = std::move(member);
+    return lowered;
 }
 
 // Returns the first value of the enumeration, among `count`, whose name is `value`.
@@ -130,7 +160,7 @@ bool ReadTraceSend(const JsonValue& value, TraceSend& send) {
     TraceMessage& message = send.message;
     const auto type = EnumNamedBy<MessageType>(value["type"], kMessageTypeCount);
     send.to = ServerNameOf(value["to"]);
-    if (send.to.empty()) return false;
+    if (send.to.empty() || !IsName(value["to"])) return false;
     send.type_name = PlainValue(value["type"]);
     message.has_unknown_type = !type;
     if (type) message.type = *type;
@@ -152,7 +182,9 @@ bool ReadTraceGroups(const JsonValue& value, std::vector<std::vector<std::string
     std::size_t name_count = 0;
     for (const JsonValue& group : value) {
         name_count += std::max<std::size_t>(group.size(), 1);
-        if (!group.is_array() || name_count > kNamesMax) return false;
+        if (!group.is_array() || name_count > kNamesMax ||
+            !std::all_of(group.begin(), group.end(), IsName))
+            return false;
         groups.emplace_back();
         for (const JsonValue& server : group) groups.back().push_back(ServerNameOf(server));
     }
@@ -164,12 +196,15 @@ bool ReadTraceGroups(const JsonValue& value, std::vector<std::vector<std::string
 
 MsgId ReadStateKey(std::string_view key, const JsonValue& value, TraceLine& line) {
     using enum TraceEventKind;
-    if (key == "server") line.server = ServerNameOf(value);
+    if (key == "server" && !value.is_null()) {
+        if (!IsName(value)) return _("a name or an integer");
+        line.server = ServerNameOf(value);
+    }
     if (key == "instance") line.instance_id = PlainValue(value);
     if (key == "command") line.command = CommandOfValue(value);
     if (key == "vote") {
-        const bool has_no_vote = value.is_null() || (value.is_number() && value < 0);
-        line.voted_for = has_no_vote ? "" : ServerNameOf(value);
+        if (!IsName(value) && !value.is_null()) return _("a name, an integer or null");
+        line.voted_for = MeansNoVote(value) ? "" : ServerNameOf(value);
     }
     if (key == "role" && value.is_number_unsigned()) {
         line.role_number = value.get<std::uint64_t>();
@@ -181,7 +216,9 @@ MsgId ReadStateKey(std::string_view key, const JsonValue& value, TraceLine& line
         line.role = kRoles[*role];
     }
     if (key == "log" && !ReadTraceLog(value, line.log.emplace())) {
-        return _("like [1, 2] or [[1, \"x=1\"], [2, \"y=2\"]]");
+        return _(
+            "a list of terms, like [1, 2], or of pairs [term, command], like [[1, \"x=1\"], [2, "
+            "\"y=2\"]]");
     }
     const std::pair<std::string_view, std::optional<std::uint64_t>*> numbers[] = {
         {"term", &line.term},           {"commit", &line.commit_index},
@@ -197,7 +234,8 @@ MsgId ReadRunKey(std::string_view key, const JsonValue& value, TraceLine& line) 
     if (key == "at") {
         constexpr double kSecondsLimit = 5e9;  // Unix time in 2128.
         const double seconds = value.is_number() ? value.get<double>() : -1;
-        if (seconds < 0 || seconds > kSecondsLimit) return _("seconds, like 1.203");
+        if (seconds < 0 || seconds > kSecondsLimit)
+            return _("seconds, like 1.203, and at most 5000000000");
         line.at = std::llround(seconds * kSecond);
     }
     if (key == "test") line.test_name = TextOfValue(value, 100);
@@ -205,7 +243,7 @@ MsgId ReadRunKey(std::string_view key, const JsonValue& value, TraceLine& line) 
     if (key == "text") line.text = TextOfValue(value, kTraceTextMax);
     if (key == "receive") line.received_message_id = Fnv1a(PlainValue(value));
     if (key == "lost") line.lost_message_id = Fnv1a(PlainValue(value));
-    if (key == "send" && !ReadTraceSend(value, line.send.emplace())) {
+    if (key == "send" && !ReadTraceSend(WithLowerCaseKeys(value), line.send.emplace())) {
         return _(
             "like {\"id\": 7, \"to\": 1, \"type\": \"AppendEntriesReply\", \"term\": 2, "
             "\"ok\": true}");
@@ -225,8 +263,10 @@ MsgId ReadRunKey(std::string_view key, const JsonValue& value, TraceLine& line) 
             return _("a list of servers, like [0, 1, 2]");
         line.members = groups[0];
     }
-    // Anything but "pass" fails, so that a misspelled verdict cannot hide a failure.
-    if (key == "verdict") line.test_passed = PositionAmong(value, {"pass"}).has_value();
+    if (key == "verdict") {
+        if (!PositionAmong(value, {"pass", "fail"})) return _("pass or fail");
+        line.test_passed = PositionAmong(value, {"pass"}).has_value();
+    }
     if (key == "property") line.violated_property = EnumNamedBy<Property>(value, kPropertyCount);
     return {};
 }
@@ -237,16 +277,20 @@ bool TraceLine::Uses(std::string_view key) const {
     if (key == "from") return log.has_value();
     if (key == "command") return applied_index.has_value();
     if (key == "groups") return fault == TraceFault::kPartition;
-    constexpr std::string_view kOtherKeys[] = {
-        "at",   "server",  "instance", "test",     "fault",   "members", "term",
-        "role", "vote",    "log",      "snapshot", "commit",  "restore", "apply",
-        "send", "receive", "lost",     "note",     "verdict", "text",    "property"};
+    if (key == "text") return test_passed.has_value();
+    if (key == "property") return violated_property.has_value();
+    constexpr std::string_view kOtherKeys[] = {"at",       "server", "instance", "test",   "fault",
+                                               "members",  "term",   "role",     "vote",   "log",
+                                               "snapshot", "commit", "restore",  "apply",  "send",
+                                               "receive",  "lost",   "note",     "verdict"};
     return std::ranges::count(kOtherKeys, key) > 0;
 }
 
-bool LooksLikeTraceLine(std::string_view text, bool in_trace) {
+bool LooksLikeTraceLine(std::string_view line, bool in_trace) {
+    // An object that is spread over several lines must be reported too.
+    if (!HasSubstring(line, "{")) return EqualsIgnoreCase(Trim(line).substr(0, 9), "\"server\":");
+    const std::string text = ToLower(line);
     const auto has = [&](auto... parts) { return ((text.find(parts) != text.npos) || ...); };
-    if (!has('{')) return false;
     if (has("\"server\"") && has("\"at\"", "\"role\"", "\"commit\"", "\"vote\"")) return true;
     // Within a trace, a line with a misspelled key must be reported rather than taken for output.
     if (in_trace && has("\"server\"", "\"at\"", "\"role\"")) return true;
@@ -257,10 +301,18 @@ bool LooksLikeTraceLine(std::string_view text, bool in_trace) {
 }
 
 LocalizedText ParseTraceLine(std::string_view& text, TraceLine& line) {
-    const JsonValue object = TakeFirstObject(text);
-    if (!object.is_object())
-        return _("this is not a complete, valid JSON object; print each with one call");
-    if (NestsDeeperThan(object, kTraceDepthMax)) return _("this JSON object is nested too deeply");
+    const std::string_view whole_text = text;
+    const JsonValue object = WithLowerCaseKeys(TakeFirstObject(text));
+    if (!object.is_object()) {
+        if (FindInvalidUtf8(whole_text))
+            return _("this line is not UTF-8; save the trace as UTF-8");
+        return _(
+            "this is not a complete, valid JSON object; print one object per line, with one call");
+    }
+    if (NestsDeeperThan(object, kTraceDepthMax)) {
+        return FormatText(_("this JSON object is nested more than {most} levels deep"),
+                          {{"most", kTraceDepthMax}});
+    }
     for (const auto& [key, value] : object.get_ref<const JsonValue::object_t&>()) {
         line.keys.push_back(PrintableLine(key, 40));
         MsgId expected = ReadStateKey(key, value, line);
@@ -273,13 +325,37 @@ LocalizedText ParseTraceLine(std::string_view& text, TraceLine& line) {
         return _("a partition needs \"groups\", like [[0], [1, 2]]");
     const bool is_server_fault = line.fault && *line.fault < TraceFault::kPartition;
     if (line.server.empty() && (is_server_fault || line.IsFromServer()))
-        return _("\"server\" must name one of at most 99 servers");
+        return _("this line needs \"server\", with the name or number of its server");
     const bool has_effect = line.IsFromServer() || line.fault || line.received_message_id ||
                             line.lost_message_id || line.test_name || line.test_passed ||
                             line.members || object.contains("note") || object.contains("instance");
     if (!has_effect && object.size() > object.count("at") + object.count("server"))
-        return _("no key of this line describes a state, a fault or a message; check the spelling");
+        return _(
+            "no key of this line describes a state, a fault or a message; check the spelling, and "
+            "print one object per line");
     return {};
+}
+
+bool ReadJsonArray(std::string_view text, const ArrayElementSink& sink) {
+    if (!Trim(text).starts_with('[') || !JsonValue::accept(text)) return false;
+    std::istringstream stream{std::string(text)};
+    std::size_t offset = 0;
+    std::uint64_t line_number = 1;
+    const auto on_event = [&](int depth, JsonValue::parse_event_t event, JsonValue& element) {
+        using enum JsonValue::parse_event_t;
+        if (depth != 1) return true;
+        if (event != object_end && event != array_end) {
+            const auto end = static_cast<std::size_t>(
+                stream.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in));
+            line_number += static_cast<std::uint64_t>(
+                std::ranges::count(text.substr(offset, end - offset), '\n'));
+            offset = end;
+        }
+        if (event == object_start || event == array_start) return true;
+        sink(NestsDeeperThan(element, kTraceDepthMax) ? "" : element.dump(), line_number);
+        return false;
+    };
+    return JsonValue::parse(stream, on_event, /*allow_exceptions=*/false).is_array();
 }
 
 std::string PrintableLine(std::string_view text, std::size_t size) {

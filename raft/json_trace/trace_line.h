@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -73,11 +74,16 @@ struct TraceLine {
 
 // Returns whether the text appears to be a line of a JSON trace. It may still be invalid. More
 // lines qualify `in_trace`, that is, after another such line of the same file.
-[[nodiscard]] bool LooksLikeTraceLine(std::string_view text, bool in_trace);
+[[nodiscard]] bool LooksLikeTraceLine(std::string_view line, bool in_trace);
 
 // Parses the first JSON object in `text`, which may have other text around it, and sets `text` to
 // what follows. Returns what is wrong with it, or empty text on success.
 [[nodiscard]] LocalizedText ParseTraceLine(std::string_view& text, TraceLine& line);
+
+// If all of `text` is a JSON array, passes each element to `sink` as one line of JSON, with the
+// number of the line on which it begins, and returns true.
+using ArrayElementSink = std::function<void(std::string_view element, std::uint64_t line_number)>;
+bool ReadJsonArray(std::string_view text, const ArrayElementSink& sink);
 
 // Returns `text` as one line of valid UTF-8, shortened to about `size` bytes.
 [[nodiscard]] std::string PrintableLine(std::string_view text, std::size_t size);

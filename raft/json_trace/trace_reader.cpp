@@ -18,8 +18,8 @@ constexpr std::size_t kOutputLineMax = 240;
 constexpr std::size_t kFailuresPerRunMax = 5;
 constexpr std::size_t kKeptRunsSizeMax = 150'000;  // For passed and for failed runs each.
 constexpr MsgId kHowTraceBegins =
-    _("a trace begins at its first line with \"at\", \"role\", \"commit\" or \"vote\"; add one of "
-      "these keys");
+    _("a trace begins at its first line with \"server\" and with \"at\", \"role\", \"commit\" or "
+      "\"vote\"; check these keys");
 
 // Returns whether a test framework or runtime reports a failure in this line: Go, the 6.5840
 // tester, Python, Rust, Java, GoogleTest, TAP, a sanitizer, or a verdict that is not valid JSON.
@@ -64,6 +64,13 @@ std::size_t SizeOfRun(const TraceRun& run) {
     return size;
 }
 
+// Whether `line` begins an object or a list of them, in JSON or as another language prints it.
+// A script's line may be broken before a set such as {S1 S2}, but that has no : or =.
+bool BeginsJson(std::string_view line) {
+    return line == "{" || line == "[" || line.starts_with("[{") || line.starts_with("{\"") ||
+           (line.starts_with('{') && line.find_first_of(":=") != std::string_view::npos);
+}
+
 // Whether `line` is one that `go test` prints about a test or a package.
 bool IsFromGoTest(std::string_view line) {
     constexpr std::array kStarts{"=== RUN ", "--- PASS: ", "--- FAIL: ", "ok  \t", "FAIL\t"};
@@ -77,7 +84,7 @@ bool LooksLikeTrace(std::string_view text) {
     while (!text.empty()) {
         const std::string_view line = TakeUpTo(text, '\n');
         if (Trim(line).starts_with('#')) continue;
-        if (LooksLikeTraceLine(line, /*in_trace=*/false) || Trim(line).starts_with("{\"") ||
+        if (LooksLikeTraceLine(line, /*in_trace=*/false) || BeginsJson(Trim(line)) ||
             IsFromGoTest(line))
             return true;
     }
@@ -110,8 +117,10 @@ void TraceReader::EndFile() {
         result_.warnings.push_back(
             FormatText(_("{file}: {sentence}"),
                        {{"file", files_.back()},
-                        {"sentence", file_.early_line_count > 0 ? kHowTraceBegins
-                                                                : _("no line was recognized")}}));
+                        {"sentence", file_.early_line_count > 0
+                                         ? kHowTraceBegins
+                                         : _("no line was recognized; print one JSON object per "
+                                             "line, with its keys in double quotes")}}));
     }
 }
 
@@ -126,6 +135,31 @@ void TraceReader::Feed(std::string_view bytes) {
     }
 }
 
+void TraceReader::FeedWholeFile(std::string_view text) {
+    const auto read_element = [&](std::string_view element, std::uint64_t line_number) {
+        // Each object needs a number of its own, which orders it and finds it again.
+        numbers_objects_ |= line_number <= file_.line_number;
+        file_.line_number = std::max(file_.line_number + 1, line_number);
+        const LocalizedText error =
+            element.starts_with('{') ? ReadTraceLine(element, file_.line_number)
+                                     : _("this element of the array is not an object of a trace");
+        if (!error.empty()) return NoteInvalidLine(error);
+        file_.is_in_trace = true;
+    };
+    if (!ReadJsonArray(text, read_element)) Feed(text);
+}
+
+void TraceReader::NoteInvalidLine(const LocalizedText& error) {
+    TraceRun& run = run_.builder.run();
+    run.is_complete = false;
+    if (file_.invalid_line_count++ > 0 && !run.first_error.empty()) return;
+    const LocalizedText cited =
+        FormatText(_("{file}: line {line}: {sentence}"),
+                   {{"file", files_.back()}, {"line", file_.line_number}, {"sentence", error}});
+    if (file_.first_error.empty()) file_.first_error = cited;
+    if (run.first_error.empty()) run.first_error = cited;
+}
+
 void TraceReader::ReadLine(std::string_view text) {
     constexpr std::size_t kOutputBytesRead = 4096;
     file_.line_number += 1;
@@ -134,16 +168,18 @@ void TraceReader::ReadLine(std::string_view text) {
             file_.first_early_line = file_.line_number;
         return ReadTestOutput(text.substr(0, kOutputBytesRead), file_.line_number);
     }
+    const bool is_too_long = text.size() >= kTraceLineMax;
     LocalizedText error = ReadTraceLine(text, file_.line_number);
     // Threads that print the newline separately can put several objects on one line.
     while (error.empty() && LooksLikeTraceLine(text, /*in_trace=*/true))
         error = ReadTraceLine(text, file_.line_number);
     if (ReportsFailure(Trim(text))) ReadTestOutput(Trim(text), file_.line_number);
     if (!error.empty()) {
-        if (file_.invalid_line_count++ > 0) return;
-        file_.first_error =
-            FormatText(_("{file}: line {line}: {sentence}"),
-                       {{"file", files_.back()}, {"line", file_.line_number}, {"sentence", error}});
+        NoteInvalidLine(is_too_long
+                            ? FormatText(_("this line is longer than {most} MB; print one object "
+                                           "per line, and use \"from\" for a long log"),
+                                         {{"most", kTraceLineMax >> 20U}})
+                            : error);
     } else if (!std::exchange(file_.is_in_trace, true) && file_.early_line_count > 0) {
         run_.builder.Ignore(kHowTraceBegins,
                             {.line_number = file_.first_early_line,
@@ -227,7 +263,6 @@ LocalizedText TraceReader::ReadTraceLine(std::string_view& text, std::uint64_t l
     TraceLine line;
     LocalizedText error = ParseTraceLine(text, line);
     if (!error.empty()) {
-        run_.builder.run().is_complete = false;
         text = {};
         ReadTestOutput(whole_text, line_number);  // A failure may have cut the line short.
         return error;
@@ -259,7 +294,6 @@ LocalizedText TraceReader::ReadTraceLine(std::string_view& text, std::uint64_t l
         error = _("the meaning of this \"role\" number is unknown; print the role's name");
     last_time_ = line.at.value_or(last_time_);
     if (error.empty()) error = run_.builder.Add(line, location());
-    if (!error.empty()) run_.builder.run().is_complete = false;
     if (!error.empty() || run_.builder.Find(line.server) == nullptr) return error;
     if (line.at && line.IsFromServer()) run_.last_time_by_server[line.server] = *line.at;
     if (line.instance_id.empty()) return {};
@@ -397,6 +431,12 @@ Trace TraceReader::Finish() {
         result.warnings.push_back(FormatText(
             _("{n} more runs were checked, but not kept; to see one, run that test alone"),
             {{"n", runs_dropped_}}));
+    }
+    if (numbers_objects_ && (result.HasFailure() || !result.warnings.empty())) {
+        const MsgId note =
+            _("the array does not have one object per line, so the line numbers count its objects");
+        result.warnings.emplace_back(note);
+        if (!result.runs.empty()) result.runs[0].caveats.emplace_back(note);
     }
     std::string roles;
     for (const auto& [number, role] : roles_by_number_) {

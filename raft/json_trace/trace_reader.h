@@ -29,11 +29,14 @@ class TraceReader {
     void BeginFile(std::string name);
     // Reads the next bytes of the file, which need not end with a line.
     void Feed(std::string_view bytes);
+    // Reads all of the file at once. It may then also be one JSON array.
+    void FeedWholeFile(std::string_view text);
     [[nodiscard]] Trace Finish();
 
   private:
     void EndFile();
     void ReadLine(std::string_view text);
+    void NoteInvalidLine(const LocalizedText& error);
     // Reads the first object of a text for which `LooksLikeTraceLine` holds, and sets `text` to the
     // rest. Returns what is wrong with it, or empty text.
     [[nodiscard]] LocalizedText ReadTraceLine(std::string_view& text, std::uint64_t line_number);
@@ -87,6 +90,7 @@ class TraceReader {
     int detail_lines_left_ = 0;           // How many more lines may be added to the last failure.
     std::uint64_t last_detail_line_ = 0;  // The last line that may be.
 
+    bool numbers_objects_ = false;  // An array has several objects on a line.
     Trace result_{};
     std::size_t run_count_ = 0;
     std::size_t passed_runs_size_ = 0;  // Of the runs in `result_`, in units of about one event.

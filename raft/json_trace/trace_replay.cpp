@@ -242,6 +242,8 @@ class ReplayBuilder {
                 intro, _("It has no times, so only the order of events is accurate."));
         if (run_.messages_dropped_until != kDistantPast)
             intro = sim::JoinSentences(intro, _("Only its last messages are shown."));
+        if (!run_.first_error.empty())
+            intro = sim::JoinSentences(intro, AsSentence(run_.first_error));
         for (const LocalizedText& caveat : run_.caveats)
             intro = sim::JoinSentences(intro, AsSentence(caveat));
         Say(intro);
@@ -258,6 +260,8 @@ class ReplayBuilder {
 
     void RecordResult() {
         LocalizedText result = Conclusion(run_);
+        if (!run_.first_error.empty())
+            result = sim::JoinSentences(result, AsSentence(run_.first_error));
         if (const TraceNote* const note = ClosingNote())
             result = sim::JoinSentences(result, LocalizedText(note->text));
         bool failure_reported = false;

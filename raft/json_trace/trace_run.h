@@ -142,6 +142,7 @@ struct TraceRun {
     std::vector<TraceNote> notes{};
     std::vector<TraceFailure> failures{};
     std::vector<LocalizedText> caveats{};
+    LocalizedText first_error{};  // Names the first of its lines that is invalid; may be empty.
     // The names of the rules that may be broken. `caveats` has the details.
     std::vector<LocalizedText> doubted_rules{};
     std::set<std::string, std::less<>> keys{};  // That its lines have.

@@ -54,8 +54,9 @@ Result<Input> ScriptInput(const std::string& path, std::string text) {
                              {{"path", ShownPath(path)}})};
     }
     if (const std::size_t line = FirstNonTextLine(text)) {
-        return Error{raft::FormatText(_("{path} is not a script: line {line} contains binary data"),
-                                      {{"path", ShownPath(path)}, {"line", line}})};
+        return Error{raft::FormatText(
+            _("{path}: line {line} is not UTF-8 text; if this is a script, save it as UTF-8"),
+            {{"path", ShownPath(path)}, {"line", line}})};
     }
     return Input(std::move(text));
 }
@@ -95,7 +96,7 @@ Result<Input> ReadInput(const std::vector<std::string>& paths) {
         if (!text) continue;
         if (paths.size() == 1 && !json_trace::LooksLikeTrace(*text))
             return ScriptInput(path, std::move(*text));
-        reader.Feed(*text);
+        reader.FeedWholeFile(*text);
     }
     return TraceInput(reader.Finish());
 }
@@ -104,7 +105,13 @@ Result<std::string> ReadAsScript(const std::vector<std::string>& paths) {
     auto input = ReadInput(paths);
     if (!input.ok()) return Error{input.error()};
     if (auto* const text = std::get_if<std::string>(&input.value())) return std::move(*text);
-    return ReplayScript(std::get<json_trace::Trace>(input.value()).runs[0]);
+    std::vector<json_trace::TraceRun>& runs = std::get<json_trace::Trace>(input.value()).runs;
+    if (runs.size() > 1) {
+        runs[0].caveats.push_back(raft::FormatText(
+            _("This is one of the {n} runs in the trace: the first that failed, or else the first"),
+            {{"n", runs.size()}}));
+    }
+    return ReplayScript(runs[0]);
 }
 
 }  // namespace app::core

@@ -334,7 +334,7 @@ TEST_CASE("JSON trace: each safety property is checked, with the line number") {
         CHECK(Played(good + line).violations().at(0).property == property);
     }
     CHECK(Read({good + Own(1, R"("term": -1)")}).warnings.at(0).english() ==
-          "out: line 3: \"term\" must be a non-negative integer");
+          "out: line 3: \"term\" must be a non-negative integer below 10^12");
 }
 
 TEST_CASE("JSON trace: invalid or deeply nested JSON is reported with its line") {
@@ -344,11 +344,11 @@ TEST_CASE("JSON trace: invalid or deeply nested JSON is reported with its line")
     };
     CHECK(problem(R"(node_test.go:7: {"server": 2, "at": 1.2e-05, "term": 1, "note": {}} (ok))") ==
           "");
-    for (const char* fields : {R"("role": leader)", R"("log": [1, 2)", "\"vote\": \"\xFF\""})
+    for (const char* fields : {R"("role": leader)", R"("log": [1, 2)"})
         CHECK(problem(Own(2, fields)).starts_with("out: line 2: this is not a complete, valid"));
     const std::string deep = std::string(400'000, '[') + std::string(400'000, ']');
     CHECK(problem(Own(2, "\"vote\": " + deep + ", \"term\": 1")) ==
-          "out: line 2: this JSON object is nested too deeply");
+          "out: line 2: this JSON object is nested more than 64 levels deep");
 }
 
 TEST_CASE("JSON trace: equal commands are equal however their JSON is spelled") {

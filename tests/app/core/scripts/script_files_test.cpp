@@ -52,8 +52,8 @@ TEST_CASE("script files: what is no script gets one sentence that says what it i
         CHECK(sentence.find('\n') == std::string::npos);
     };
     check("empty.raft", "is empty");
-    check("picture.png", "line 1 contains binary data");
-    check("latin.raft", "line 2 contains binary data");
+    check("picture.png", "line 1 is not UTF-8 text");
+    check("latin.raft", "line 2 is not UTF-8 text; if this is a script, save it as UTF-8");
     check("large.raft", "is too large for a script; the limit is 64 MB");
     check("wrong.raft", "line 2, column 1");
     check("wrong.raft", " / The command before it is valid.");
