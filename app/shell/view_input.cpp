@@ -99,6 +99,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .milestones = is_rewound ? nullptr : &document.feed().milestones(),
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
+        .request_paste = platform.request_paste,
         .open_documentation = platform.open_documentation,
         .render_figure = preview,
         .panel_at = [&](auto at,

@@ -36,6 +36,7 @@
 #include "raft/base/embedded_catalogs.h"
 #include "raft/base/text.h"
 #include "raft/explain/events/translator.h"
+#include "raft/verify/reconstruct/table_paste.h"
 #include "render/actions/actions.h"
 #include "render/state/html_state.h"
 #include "render/widgets/display_list.h"
@@ -695,9 +696,16 @@ EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
            (!workspace.save_error().empty() && workspace.autosaves().has_kept_any());
 }
 
-// Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.
-EMSCRIPTEN_KEEPALIVE void pasted(const char* typed) {
-    web_app->clipboard = typed;
+// Sets the clipboard text. Called before the frame in which ImGui sees the paste keys. Returns
+// whether the state editor takes it: a phone pastes without keys, or with the editor's button.
+EMSCRIPTEN_KEEPALIVE bool pasted(bool is_requested) {
+    web_app->clipboard = PassedText("clipboard");
+    if (CurrentScreen() != Screen::kStateEditor || !web_app->ui.dialogs.empty() ||
+        !(is_requested || raft::verify::IsPastedTable(web_app->clipboard)))
+        return false;
+    web_app->loop->Wake();
+    web_app->html_page().input.key = render::views::kPastedTableKey;
+    return true;
 }
 
 // Returns the language code, such as "zh". Valid until another string is returned.

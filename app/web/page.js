@@ -368,10 +368,20 @@ textInput.addEventListener('compositionend', () => {
   textInput.value = '';
   wake();
 });
-document.addEventListener('paste', event => {
-  call('pasted', event.clipboardData.getData('text/plain'));
+// Returns whether the state editor takes `text` as a table.
+function paste(text, isRequested) {
+  pass(program, 'clipboard', text);
   wake();
+  return program._pasted(isRequested ? 1 : 0);
+}
+document.addEventListener('paste', event => {
+  // A field would join the lines of a table.
+  if (paste(event.clipboardData.getData('text/plain'), false)) event.preventDefault();
 });
+// The browser may ask the user first, and has no Clipboard API over plain HTTP.
+async function requestPaste() {
+  paste(await navigator.clipboard?.readText?.().catch(() => ''), true);
+}
 window.addEventListener('blur', () => { program._focus(0); wake(); });
 window.addEventListener('focus', () => { program._focus(1); wake(); });
 
@@ -776,6 +786,7 @@ const page = {
   png(path, svg, pixels) { deliverPng(path, pngOfSvg(svg, pixels)); },
   // Called right after drawing, because WebGL keeps the image only until the browser shows it.
   screenshot(path) { deliverPng(path, pngOfCanvas(canvas)); },
+  requestPaste,
   chooseFile() {
     const chooser = document.createElement('input');
     chooser.type = 'file';

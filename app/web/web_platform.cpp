@@ -24,6 +24,7 @@ namespace views = render::views;
 namespace {
 
 EM_JS(void, AskForFile, (), { Module.page.chooseFile(); });
+EM_JS(void, RequestPaste, (), { Module.page.requestPaste(); });
 EM_JS(void, PrintPage, (), { setTimeout(print); });
 // app/packaging/site adds this link to the page.
 EM_JS(bool, HasDocumentation, (),
@@ -105,6 +106,7 @@ shell::Platform WebPlatform() {
             .slide_picture = exports::PresentedPicture,
             .slide_at = exports::PresentedSlide,
             .choose_file = AskForFile,
+            .request_paste = RequestPaste,
             .print = PrintPage,
             .open_documentation = HasDocumentation() ? OpenDocumentation : nullptr,
             .record = RecordCanvas};

@@ -19,7 +19,9 @@ raftarium_library(raft_verify
     reconstruct/reconstruction.cpp
     reconstruct/state_table.cpp
     reconstruct/story_writer.cpp
+    reconstruct/table_cells.cpp
     reconstruct/table_paste.cpp
+    reconstruct/table_words.cpp
   O2
     fuzz/fuzzer.cpp
     fuzz/replay.cpp

@@ -113,6 +113,8 @@ struct AppState {
     std::function<const raft::sim::Event*(raft::sim::EventId)> find_event{};
     // Opens a file picker on platforms without file paths; empty elsewhere.
     std::function<void()> choose_file{};
+    // Set in the web app, where the text of the clipboard arrives later; see `kPastedTableKey`.
+    std::function<void()> request_paste{};
     // Opens the documentation in the browser; empty if its address is unknown.
     std::function<void()> open_documentation{};
     // Returns the default path for saving this run with this file extension. Unless `folder` is

@@ -59,6 +59,9 @@ struct HtmlPage {
     return view.ViewState<HtmlPage>().layout;
 }
 
+// As `HtmlInput::key`, it says that the browser has given the clipboard's text to the state editor.
+inline constexpr const char* kPastedTableKey = "pasted table";
+
 // Returns whether the top dialog is a form that the web app shows as HTML, and does not draw.
 [[nodiscard]] bool HasHtmlDialog(const View& view);
 

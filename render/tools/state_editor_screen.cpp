@@ -20,6 +20,7 @@
 #include "render/picture/parts/log_row.h"
 #include "render/picture/parts/shapes.h"
 #include "render/state/form.h"
+#include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 #include "render/tools/tools.h"
 #include "render/widgets/icons.h"
@@ -240,6 +241,7 @@ class StateEditorScreen {
         focus_request_ =
             std::exchange(state_.is_focus_pending, false) ? state_.focus : std::nullopt;
         ShowForm(view_, {"state-editor", area}, [&](Form& form) { Describe(form); });
+        if (pastes_ || view_.ViewState<HtmlPage>().input.key == kPastedTableKey) Paste();
         if (new_row_ != verify::TableRow()) table_.rows.push_back(new_row_);
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
@@ -472,14 +474,22 @@ class StateEditorScreen {
             MoveFocusToRow(state_.focus->row - 1);
         const bool paste_pressed = (io.KeyCtrl && ImGui::IsKeyPressed(ImGuiKey_V, false)) ||
                                    (io.KeyShift && ImGui::IsKeyPressed(ImGuiKey_Insert, false));
-        if (paste_pressed && !edits_disks_) Paste();
+        // The text of a single cell is left to its field.
+        if (paste_pressed && !edits_disks_ && verify::IsPastedTable(ClipboardText())) Paste();
     }
 
-    // The text of a single cell is left to its field.
-    void Paste() {
+    static std::string_view ClipboardText() {
         const char* const text = ImGui::GetClipboardText();
-        if (text == nullptr || !verify::IsPastedTable(text)) return;
+        return text != nullptr ? text : "";
+    }
+
+    void Paste() {
+        const std::string_view text = ClipboardText();
         verify::PasteResult paste = verify::ReadPastedTable(text);
+        if (text.empty())
+            paste.message =
+                _("The clipboard has no text, or cannot be read. Try pasting the table into one of "
+                  "the fields.");
         // This reloads the fields, so that a refused text does not go into the one in focus.
         Replace(paste.table.value_or(table_));
         draft_.last_paste = std::move(paste);
@@ -762,6 +772,11 @@ class StateEditorScreen {
             AddCell(form, {table_.rows.size(), TableColumn::kName});
             AddCell(form, {table_.rows.size(), TableColumn::kLog});
         }
+        if (form.Button(_("Paste a table"), {.is_link = true})) {
+            const auto& request_paste = view_.app_state.request_paste;
+            if (request_paste) request_paste();
+            pastes_ = !request_paste;
+        }
         if (form.Button(_("Clear", "a table"),
                         {.is_link = true, .is_enabled = table_ != verify::StateTable()}))
             pending_table_.emplace();
@@ -781,8 +796,9 @@ class StateEditorScreen {
                        {.ink = paste.table ? Ink::kMuted : Ink::kBad, .is_announced = true});
         if (paste.table) return;
         form.Paragraph(
-            _("Write one server in each row: a name, such as S1, (a) or leader, and then terms or "
-              "term:command, separated by spaces, tabs, commas or bars. For example:"));
+            _("A table has one server in each row: a name, such as S1, (a) or leader, and then "
+              "terms or "
+              "term:command. For example:"));
         for (const std::string_view line : raft::SplitAt(verify::kPastedTableExample, '\n'))
             form.Paragraph(std::string(line), {.is_code = true});
     }
@@ -973,6 +989,7 @@ class StateEditorScreen {
     verify::TableRow new_row_{};
     std::optional<verify::StateTable> pending_table_{};
     bool adds_third_server_ = false;
+    bool pastes_ = false;
 
     float log_width_ = 0;  // In unscaled pixels.
     float picture_width_ = 0;

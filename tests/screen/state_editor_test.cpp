@@ -246,7 +246,7 @@ TEST_CASE(
     EditorFixture fixture;
     fixture.Open();
     fixture.Paste("P1\t1 1 4\nP2\t1\n");
-    CHECK(FindFrameText("replacedthetable"));
+    CHECK(FindFrameText("theseservers:P1,P2."));
     fixture.Paste("Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n");
     for (const char* const text :
          {"Nothingwaspasted", "line1,", "IndexS1S2", "oneserverineachrow", "leader112:x=1"})
@@ -256,6 +256,18 @@ TEST_CASE(
     fixture.Click("Undo");
     CHECK_FALSE(FindFrameText("Nothingwaspasted"));
     CHECK_FALSE(FindFrameText("P2"));
+}
+
+TEST_CASE("state editor: a button pastes a table, and the editor says what it has skipped") {
+    EditorFixture fixture;
+    fixture.Open();
+    ImGui::SetClipboardText("Figure 7\nP1\t1\t2\nP2\t1\n");
+    fixture.Click("Paste a table");
+    CHECK(FindFrameText("theseservers:P1,P2.Skippedline1"));
+    ImGui::SetClipboardText("");
+    fixture.Click("Paste a table");
+    CHECK(FindFrameText("clipboardhasnotext"));
+    CHECK(FindFrameText("P2"));
 }
 
 TEST_CASE("state editor: Answer key gives a reason or a story, for the table as it is now") {

@@ -144,11 +144,8 @@ std::string WithAsciiSeparators(std::string_view text) {
     bool in_quotes = false;
     for (const Utf8Char& character : Utf8Chars(text)) {
         in_quotes = in_quotes != (character.code_point == U'"');
-        const std::size_t separator_index =
-            std::u32string_view(U"\uFF1A\uFF0C\u3001\u3000\u00A0").find(character.code_point);
-        const bool is_replaced = !in_quotes && separator_index != std::u32string_view::npos;
-        ascii +=
-            is_replaced ? std::string_view(":,,  ").substr(separator_index, 1) : character.bytes;
+        const auto lookalike = in_quotes ? std::nullopt : AsciiLookalike(character.code_point);
+        ascii += lookalike.value_or(character.bytes);
     }
     return ascii;
 }
@@ -176,7 +173,7 @@ std::vector<std::string> SplitEntries(std::string_view log) {
 }
 
 bool MeansHole(std::string_view word) {
-    return word == "_" || word == "-" || word == "–" || word == "—";
+    return word == "_" || word == "-" || word == "--" || word == "–" || word == "—";
 }
 
 std::vector<Entry> ParseLogCell(const StateTable& table, std::size_t row,

@@ -91,7 +91,7 @@ struct ParsedTable {
 [[nodiscard]] std::optional<StateTable> TableOf(const sim::Cluster& cluster,
                                                 const std::vector<std::string>& names);
 
-// Replaces the punctuation of a Chinese input method, and no-break spaces, by ASCII.
+// Replaces look-alikes outside quotes by ASCII, such as the punctuation of a Chinese input method.
 [[nodiscard]] std::string WithAsciiSeparators(std::string_view text);
 // Splits a log at spaces, commas and brackets that are outside quotes and braces.
 [[nodiscard]] std::vector<std::string> SplitEntries(std::string_view log);

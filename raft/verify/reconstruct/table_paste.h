@@ -1,6 +1,7 @@
 // Reads a table that is pasted into the state editor.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string_view>
 
@@ -12,17 +13,21 @@ namespace raft::verify {
 // A text that `ReadPastedTable` accepts, to show to the user.
 inline constexpr const char* kPastedTableExample = "leader 1 1 2:x=1\nS2 1 1\nS3 1";
 
+inline constexpr std::size_t kPastedBytesMax = 200'000;
+
 struct PasteResult {
     std::optional<StateTable> table{};  // Nullopt if the text was refused.
-    // Complete sentences: how many rows were read, or else which line is at fault, and why.
+    // Complete sentences: which servers were read and which lines were skipped, or else which line
+    // is at fault, and why.
     LocalizedText message{};
 };
 
 // Whether `text` is meant as a whole table, and not as one cell: it has several lines, or tabs.
 [[nodiscard]] bool IsPastedTable(std::string_view text);
 
-// Reads one server from each line: a name, and then its entries, separated by spaces, tabs, commas
-// or bars. A server that is named after a role, such as "leader", has that role. A blank line ends
+// Reads one server from each line: a name, and then its entries. table_cells.h has the separators.
+// A server that is named after a role, such as "leader", has that role. A heading may give the
+// indexes, or name columns such as Term and Log. Other text is skipped; after a blank line, it ends
 // the table.
 //
 // This also reads the tables that the editor copies with an answer key. There, a colon ends a name,

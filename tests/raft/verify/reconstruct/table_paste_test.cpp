@@ -75,8 +75,93 @@ TEST_CASE("paste: a table that was copied with its answer key") {
         wanted);
     const std::string with_key = english + "\n1. Is this log possible?\nReachable.\n";
     CheckAccepted(with_key, wanted);
-    CHECK(HasSubstring(verify::ReadPastedTable(with_key).message.english(), "left out"));
-    CHECK_FALSE(HasSubstring(verify::ReadPastedTable(english).message.english(), "left out"));
+    CHECK(HasSubstring(verify::ReadPastedTable(with_key).message.english(), "Skipped line 6"));
+    CHECK_FALSE(HasSubstring(verify::ReadPastedTable(english).message.english(), "Skipped"));
+}
+
+TEST_CASE("paste: headings give the first index, holes and other columns") {
+    CheckAccepted("\t10\t11\t12\nS1\t1\t\t2\nS2\t1\t\t", "10; S1|1 _ 2; S2|1");
+    CheckAccepted(
+        "| Server | currentTerm | Role | Log |\n|-|-|-|-|\n| S1 | 3 | leader | 1, 3 |\n"
+        "| S2 | 2 | | (empty) |",
+        "S1|1 3|3|||L; S2||2");
+    CheckAccepted("Server,1,2,3\n0,1,1,2\n1,1,NA,NA", "0|1 1 2; 1|1");
+    CheckAccepted("1\t1\t2\n1\t1", "|1 1 2; |1 1");
+    CheckAccepted("S1 (leader, term 4): log=[1, 4]\nS2: T1 commit=1", "S1|1 4|4|||L; S2|1|||1");
+    CheckAccepted("1 2 3 log index\nleader for term 8 1 1 4\n(a) 1 1\n(b) 1",
+                  "leader|1 1 4|8|||L; (a)|1 1; (b)|1");
+    CheckAccepted("Rechner\t1.\t2.\nR1\t1\t1\nR2\t1", "R1|1 1; R2|1");
+    CheckAccepted("Peer 1 2 3\npeer0 9 9\npeer1 (9, 10)", "peer0|9 9; peer1|9 10");
+    CheckAccepted("领导者：1、3；\n跟随者A：1；\n跟随者B：1、2。",
+                  "领导者|1 3||||L; 跟随者A|1; 跟随者B|1 2");
+    CheckAccepted("\tLog index\nID\tEntry #1\tEntry #2\n0\t1\t1\n1\t1\nCS 425 - week 3",
+                  "0|1 1; 1|1");
+    CheckAccepted("Logs\nS1\n1\n1\n2\nS2\n1\nS3", "S1|1 1 2; S2|1; S3");
+}
+
+TEST_CASE("paste: a table gives the same logs whatever its markup, title and names") {
+    struct Markup {
+        const char* row_start;
+        const char* after_name;
+        const char* separator;
+        const char* row_end;
+        bool pads;  // Short rows have blank cells.
+        const char* top = "";
+        const char* rule = "";
+        const char* bottom = "";
+    };
+    constexpr Markup kMarkups[] = {
+        {"", " ", " ", "", false},
+        {"> ", "\u00A0 ", "  ", "", false},
+        {"\t", "\t", "\t", "", true},
+        {"", ";", ";", "", true},
+        {"\"", "\",\"", "\",\"", "\"", true},
+        {"• ", "：", "，", "", false},
+        {"- ", ": [", ", ", "]", false},
+        {"| **", "** | ", " | ", " |", true, "", "|---|:-:|"},
+        {"│ ", " │ ", " │ ", " │", true, "┌──┬──┐", "├──┼──┤", "└──┴──┘"},
+        {"  \\textbf{", "} & ", " & ", " \\\\ \\hline", true, "\\begin{tabular}{l|cc}", "\\midrule",
+         "\\end{tabular}"}};
+    constexpr const char* kStems[] = {"S", "Server ", "node-", "节点", "Узел "};
+    constexpr const char* kTitles[] = {"Figure 7", "图 3", "Aufgabe 12", "Logs after the crash",
+                                       "Exercise 2: who can win term 9?"};
+    constexpr const char* kIndexLabels[] = {"Log index", "Server", "索引", "Eintrag"};
+    std::mt19937_64 random(1);
+    const auto one_of = [&](const auto& items) { return items[random() % std::size(items)]; };
+    for (std::uint64_t round = 0; round < Scaled(3000); ++round) {
+        const Markup markup = one_of(kMarkups);
+        const std::string line_end = random() % 2 == 0 ? "\n" : "\r\n";
+        constexpr std::size_t kWidth = 5;
+        std::string text;
+        const auto add_line = [&](const std::string& line) {
+            text += line.empty() ? "" : line + line_end;
+        };
+        const auto add_row = [&](const std::string& name, std::vector<std::string> cells) {
+            if (markup.pads) cells.resize(kWidth);
+            add_line(markup.row_start + name + markup.after_name + Join(cells, markup.separator) +
+                     markup.row_end);
+        };
+        const std::string title = random() % 2 == 0 ? one_of(kTitles) : "";
+        const bool is_title_below = random() % 4 == 0;
+        if (!is_title_below) add_line(title);
+        add_line(markup.top);
+        if (random() % 2 == 0) add_row(one_of(kIndexLabels), {"1", "2", "3", "4", "5"});
+        add_line(markup.rule);
+        const std::string stem = one_of(kStems);
+        std::string wanted;
+        for (std::uint64_t server = 1, count = 2 + random() % 4; server <= count; ++server) {
+            std::vector<std::string> log;
+            for (std::uint64_t term = 1, length = 1 + random() % kWidth; log.size() < length;)
+                log.push_back(std::to_string(term += random() % 2));
+            add_row(stem + std::to_string(server), log);
+            wanted +=
+                (server > 1 ? "; " : "") + stem + std::to_string(server) + "|" + Join(log, " ");
+        }
+        add_line(markup.bottom);
+        if (is_title_below) add_line(title);
+        CheckAccepted(text, wanted);
+        CHECK(HasSubstring(verify::ReadPastedTable(text).message.english(), title));
+    }
 }
 
 TEST_CASE("paste: a row can be marked as down") {
@@ -90,15 +175,23 @@ TEST_CASE("paste: a row can be marked as down") {
 }
 
 TEST_CASE("paste: a refusal names the line at fault and the reason") {
-    CheckRefused("1 1 2\n1 1", "line 1, “1 1 2”", "name of a server");
+    CheckRefused("1 2 3\n1 2", "line 1, “1 2 3”", "name of its server");
+    CheckRefused("1 1 2\n2 1 1\n3 1", "line 1", "name of its server");
+    CheckRefused("1\n1\n2", "line 1", "name of its server");
     CheckRefused("S1 1\n1:add 2", "line 2, “1:add 2”", "name of a server");
-    CheckRefused("S1 1\n| |", "line 2", "name of a server");
-    CheckRefused("First index: 10", "line 1", "name of a server");
-    CheckRefused("Server\tLog\nS1\t1", "line 1, “Server Log”", "heading");
-    CheckRefused("index\t1\t2\nS1\t1\t1", "line 1, “index 1 2”", "heading");
-    CheckRefused("S1 1\nS2 T1 2.1", "line 2", "“T1” is not an entry");
+    CheckRefused("First index: 10", "no line", "name of a server");
+    CheckRefused("Übung 7\nAlice 1 2\nBob 1", "line 1", "may be a title");
+    CheckRefused("Index\tS1\tS2\n1\t1\t1", "line 1", "Transpose");
+    CheckRefused("index 0 1 2\nS1 1 1\nS2 1", "line 1", "begin at 0");
+    CheckRefused("S1 1 - 1 - 2\nS2 1 - 1", "line 1", "hole or a separator");
+    CheckRefused("S1 1112\nS2 11", "line 1", "one term or several");
+    CheckRefused("S1\t\"1\nx\"\t2\nS2\t1", "line 1", "several lines");
+    CheckRefused("S1 - 1 1\nS2 - 1", "line 1", "hole or a separator");
+    CheckRefused("S1\t2\t1 1\nS2\t2\t1", "line 1", "Add headings");
+    CheckRefused("Server\tLog\tnextIndex\nS1\t1\t2\nS2\t1\t2", "line 2", "“nextIndex”");
+    CheckRefused("S1 1\nS2 1 2.1", "line 2", "“2.1” is not an entry");
+    CheckRefused(std::string(verify::kPastedBytesMax + 1, '\n'), "Nothing", "200 kB");
     CheckRefused("S1 1 // slow\nS2 1", "line 1", "“//” is not an entry");
-    CheckRefused("S1 & 1 \\\\\nS2 & 1", "line 1", "“&” is not an entry");
     CheckRefused("S1 0 1\nS2 0", "line 1", "terms begin at 1");
     CheckRefused("S1\t1\t1\nS2\t\t1", "line 2", "blank cell");
     CheckRefused("| S1 | 1:\"a\" | | 2 |\n| S2 |", "line 1", "blank cell");
@@ -120,12 +213,13 @@ TEST_CASE("paste: one line without tabs is the text of a cell") {
 
 TEST_CASE("paste: any text is refused, or gives a table without errors") {
     constexpr const char* kPieces[] = {
-        "\n",   "\n",     "\t",           " ",  " ",  "|", ",", "1", "2", "S1",  "S2 ",
-        "Term", "leader", "First index:", "\"", "\\", "{", "[", ":", "_", "\xE4"};
+        "\n",     "\n",           "\t",     " ",  " ", "|", ",", "1", "2",    "S1", "S2 ", "Term",
+        "leader", "First index:", "\"",     "\\", "{", "[", ":", "_", "\xE4", "&",  "=",   "-",
+        "(",      "index",        "Server", "3"};
     std::mt19937_64 random(1);
-    for (std::uint64_t round = 0; round < Scaled(5000); ++round) {
+    for (std::uint64_t round = 0; round < Scaled(20'000); ++round) {
         std::string text;
-        for (auto count = random() % 12; count > 0; --count)
+        for (auto count = random() % 24; count > 0; --count)
             text += kPieces[random() % std::size(kPieces)];
         CAPTURE(text);
         const verify::PasteResult result = verify::ReadPastedTable(text);
