@@ -745,24 +745,13 @@ Status Clients::OpenClientSession(Simulation& sim, ClientId client_id, std::opti
 
 Status Clients::ResendLastCommand(Simulation& sim, ClientId client_id, std::optional<NodeId> to) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
-    Client& client = ClientOf(client_id);
-    // The user has given up on the reply to the only attempt, which would otherwise wait forever.
-    if (Request* const lost = RequestOf(client.last_request_id);
-        lost != nullptr && lost->waiting() && lost->is_single_attempt && lost->lost_on)
-        FinishWithoutReply(sim, *lost);
-    to = OnlyServer(sim, client, to);
-    const Request* const last_request = RequestOf(client.last_request_id);
+    const auto known = std::ranges::find(clients_, client_id, &Client::id);
+    const Request* last_request =
+        known == clients_.end() ? nullptr : RequestOf(known->last_request_id);
     if (last_request == nullptr) {
-        return Refused(
-            FormatText(_("{client} has not sent a command yet, so there is nothing to retry"),
-                       {{"client", PrintClient(client_id)}}));
-    }
-    // The request is still pending and retries automatically: just retry it now.
-    if (last_request->waiting() && !last_request->is_single_attempt && last_request->was_sent &&
-        !to.has_value()) {
-        RequestOf(client.last_request_id)->cause = sim.command_event;
-        OnRetry(sim, client.last_request_id);
-        return Status::Ok();
+        return Refused(FormatText(_("{client} has nothing to retry; retry repeats only a write of "
+                                    "yours, not a read or a write of load or random-faults"),
+                                  {{"client", PrintClient(client_id)}}));
     }
     if (last_request->awaits_leader) {
         return Refused(
@@ -773,6 +762,19 @@ Status Clients::ResendLastCommand(Simulation& sim, ClientId client_id, std::opti
         return Refused(FormatText(
             _("{client} has not sent its last command yet: it is waiting for its session to open"),
             {{"client", PrintClient(client_id)}}));
+    }
+    Client& client = *known;
+    // The user has given up on the reply to the only attempt, which would otherwise wait forever.
+    if (last_request->waiting() && last_request->is_single_attempt && last_request->lost_on)
+        FinishWithoutReply(sim, *RequestOf(client.last_request_id));
+    to = OnlyServer(sim, client, to);
+    last_request = RequestOf(client.last_request_id);  // Finishing one may have moved the requests.
+    // The request is still pending and retries automatically: just retry it now.
+    if (last_request->waiting() && !last_request->is_single_attempt && last_request->was_sent &&
+        !to.has_value()) {
+        RequestOf(client.last_request_id)->cause = sim.command_event;
+        OnRetry(sim, client.last_request_id);
+        return Status::Ok();
     }
     Request retry_request;
     retry_request.client = last_request->client;

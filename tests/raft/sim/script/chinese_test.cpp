@@ -53,7 +53,9 @@ constexpr Row kByHand[] = {
     {"", "snapshot S1 4", "S1 只应用到索引 0"},
     {"", "fix forget-vote", "缺陷 forget-vote 没有注入"},
     {"break forget-vote", "break forget-vote", "缺陷 forget-vote 已经注入"},
-    {"", "retry C2", "C2 还没有发送过命令，没有可重试的内容"},
+    {"", "retry C2",
+     "C2 没有可重试的请求；retry 只重发你发出的写入，不重发读取，也不重发 load 或 random-faults "
+     "的写入"},
     {"", "step", "没有待发生的事件"},
     {"", "step bookmark", "这个集群不保存历史，所以没有书签"},
     {"", "goto 5ms", "这个集群不保存历史，无法前后跳转"},

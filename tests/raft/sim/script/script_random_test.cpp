@@ -1,5 +1,5 @@
 // Round-trip test: 10,000 random commands of every type are printed, parsed, compared and printed
-// again. The same commands test the sentences of the actions.
+// again. The same commands test the sentences of the actions, and that a refusal changes nothing.
 #include <doctest/doctest.h>
 
 #include <set>
@@ -20,8 +20,11 @@
 #include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/command_generator.h"
 #include "tests/raft/sim/random_values.h"
 #include "tests/raft/sim/script_syntax.h"
+#include "tests/raft/sim/state_text.h"
+#include "tests/seeds.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::script_random_test {
@@ -423,6 +426,47 @@ TEST_CASE("sentences: every option and every choice has its own") {
     CHECK(sentence_of("set snapshot-every 0") == "Automatic snapshots were turned off.");
     CHECK(sentence_of("set latency 0ms..5ms") ==
           "The network latency was set to between 0ms and 5ms.");
+}
+
+TEST_CASE("commands: one that is refused changes nothing, in any state") {
+    // Hidden state, such as a random generator or a client's hint, shows only in what follows.
+    const auto future_of = [](Cluster cluster) {
+        std::string text = StateText(cluster);
+        const EventId since = cluster.last_event();
+        for (const char* const line : {"run 200ms", "put z 1", "get z as C2", "run 100ms"})
+            (void)cluster.Do(std::get<Command>(*ParseLine(line)));
+        return text + EventsText(cluster, since);
+    };
+    std::set<std::string> refused_keywords;
+    for (std::uint64_t seed = 1; seed <= Scaled(60); ++seed) {
+        CommandGenerator generator(seed);
+        History history;
+        std::vector<std::string> lines = generator.SetUp();
+        if (seed % 2 == 0) lines.insert(lines.end(), {"random-faults", "run 1s"});
+        for (std::size_t i = 0; i < lines.size() + 4 * (seed % 8); ++i) {
+            const auto parsed = ParseLine(i < lines.size() ? lines[i] : generator.Next(history));
+            if (const auto* command = std::get_if<Command>(&*parsed)) (void)history.Do(*command);
+        }
+        std::vector<Command> commands;
+        for (const CommandSpec& row : CommandSpecs()) {
+            if (!row.is_query()) commands.push_back(std::get<Command>(*ParseLine(row.example)));
+        }
+        ValueGenerator draw(seed);
+        for (int i = 0; i < 100; ++i) commands.push_back(Any(draw));
+        const std::string future = future_of(history.cluster());
+        for (const Command& command : commands) {
+            // A wait that fails has let its time pass, and a history command needs a `History`.
+            if (KindOf(command) == CommandKind::kTime || KindOf(command) == CommandKind::kHistory)
+                continue;
+            Cluster cluster = history.cluster();
+            if (cluster.Do(command).ok()) continue;
+            INFO("seed ", seed, ": ", Print(command));
+            refused_keywords.insert(CommandSpecOf(command).keyword);
+            CHECK(static_cast<bool>(future_of(cluster) == future));
+        }
+    }
+    CHECK(refused_keywords.contains("retry"));
+    CHECK(refused_keywords.size() >= 40);
 }
 
 TEST_CASE("script: whatever is printed parses to the same, and prints the same again") {
