@@ -508,6 +508,9 @@ Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const cor
     if (options.output_path != kStandardOutput) PrintFigureSnippets(options, figure);
     for (const raft::LocalizedText& warning : figure.warnings)
         ReportError(warning, options.language);
+    if (!figure.missing_characters.empty() &&
+        exports::FigureFormatOf(options) != exports::FigureFormat::kSvg)
+        ReportError(figure.missing_characters, options.language);
     return true;
 }
 
@@ -546,7 +549,9 @@ Result<bool> WriteSummary(core::Run& run, const views::UiState& ui, const Render
 
 Result<bool> WriteScreenshot(core::Workspace& workspace, views::UiState& ui,
                              const RenderOptions& options) {
-    const exports::Image image = exports::DrawOffscreen(workspace, ui, options.size);
+    std::vector<raft::LocalizedText> warnings;
+    const exports::Image image = exports::DrawOffscreen(workspace, ui, options.size, &warnings);
+    for (const raft::LocalizedText& warning : warnings) ReportError(warning, options.language);
     if (auto refusal = CheckOutputOf(workspace.run(), options)) return *refusal;
     const auto written = exports::WritePng(image, options.output_path);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
@@ -721,6 +726,23 @@ Result<int> RenderPending(core::LoadedScript script, RenderOptions options, Pend
     return 0;
 }
 
+// The user has not chosen these names, so a file that is in the way is kept.
+Result<int> WriteScriptsFiles(PendingFiles files, Language language) {
+    const TerminationSignals signals;  // An interrupt must not stop the renaming halfway.
+    exports::SpareOtherFiles(files);
+    if (const auto written = exports::WriteFilesTogether(files); !written.ok())
+        return Error{written.error()};
+    for (const exports::OutputFile& file : files) {
+        if (file.kept_path.empty()) continue;
+        ReportError(
+            raft::FormatText(
+                _("{path} was a link, or a file without Raftarium's mark; it is kept as {kept}"),
+                {{"path", file.path}, {"kept", file.kept_path}}),
+            language);
+    }
+    return 0;
+}
+
 // Executes all `render` lines of the script, each with the script up to that line. Writes all their
 // files or none.
 Result<int> RenderAll(const core::LoadedScript& script, const RenderOptions& options) {
@@ -756,10 +778,7 @@ Result<int> RenderAll(const core::LoadedScript& script, const RenderOptions& opt
             _("nothing to draw: add -o OUT.png, or a line like render \"logs.pdf --figure "
               "logs\" to the script")};
     }
-    const TerminationSignals signals;  // An interrupt must not stop the renaming halfway.
-    const auto written = exports::WriteFilesTogether(pending);
-    if (!written.ok()) return Error{written.error()};
-    return 0;
+    return WriteScriptsFiles(std::move(pending), options.language);
 }
 
 }  // namespace

@@ -50,7 +50,6 @@ Examples:
 
 struct SlidesOptions {
     std::string output_path{};
-    bool include_notes = false;
     std::vector<views::ViewKind> views{};
     exports::DeckOptions deck{};
 
@@ -60,7 +59,7 @@ struct SlidesOptions {
 EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
     AddOutputFlag(args, options.output_path, _("File to write: .pdf or .pptx; -o - writes PDF"));
     args.Add("--title", "TEXT", options.deck.title, _("Begin with a slide that has this title"));
-    args.Add("--notes", options.include_notes,
+    args.Add("--notes", options.deck.shows_notes,
              _("In a PDF, put the speaker notes beside each slide, for pdfpc or Pympress"));
     AddViewFlags(args, options.views, options.deck.hidden_parts);
     if (auto early_exit = args.Parse(kSlidesUsage)) return early_exit;
@@ -68,7 +67,7 @@ EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
     const bool is_pdf =
         options.output_path.ends_with(".pdf") || options.output_path == kStandardOutput;
     if (!is_pdf && !options.pptx()) return Error{_("choose the output: -o OUT.pdf or -o OUT.pptx")};
-    if (options.include_notes && !is_pdf)
+    if (options.deck.shows_notes && !is_pdf)
         return Error{_("--notes applies only to a PDF; a PowerPoint file always has notes")};
     return std::nullopt;
 }
@@ -123,7 +122,7 @@ Result<int> WriteDeck(const exports::Deck& deck, const SlidesOptions& options,
         written = WriteFileAtomically(options.output_path, job.result().value());
     } else {
         const std::string bytes =
-            exports::EncodePdf(exports::DrawDeckPages(deck, options.include_notes));
+            exports::EncodePdf(exports::DrawDeckPages(deck, options.deck.shows_notes));
         if (signals.received()) return kExitInterrupted;
         written = WriteFileAtomically(options.output_path, bytes);
     }
@@ -141,6 +140,8 @@ Result<int> SlidesMain(CommandLine& args) {
     for (const std::string& word : args.operands()) {
         auto part = LoadDeckPart(word);
         if (!part.ok()) return Error{part.error()};
+        for (const raft::LocalizedText& warning : part.value().script.warnings)
+            ReportError(warning, args.language());
         if (part.value().views.empty()) part.value().views = options.views;
         inputs.push_back(part.value().script.path_or_id);
         parts.push_back(std::move(part.value()));

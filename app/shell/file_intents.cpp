@@ -197,8 +197,9 @@ void AdvanceExport(Workspace& workspace, views::UiState& ui) {
     std::error_code error;
     const bool is_taken =
         std::filesystem::is_regular_file(path, error) && CurrentVersionOf(path) != running.file;
+    raft::LocalizedText warning;
     const Result<float> progress =
-        !is_taken ? running.advance()
+        !is_taken ? running.advance(warning)
                   : Error{raft::FormatText(_("The export was stopped, because {path} was written "
                                              "elsewhere meanwhile. Choose another name."),
                                            {{"path", ShownPath(path)}})};
@@ -208,6 +209,9 @@ void AdvanceExport(Workspace& workspace, views::UiState& ui) {
     }
     ReportExport(workspace, ui, path,
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
+    if (!warning.empty())
+        ui.toast_text =
+            raft::FormatText(_("Warning: {text}"), {{"text", warning}}).In(ui.settings.language);
     EndExport(ui);
     // That question says that the export is still running.
     if (ui.DialogState<views::Confirmation>().intent.Is<views::Quit>())

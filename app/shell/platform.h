@@ -19,8 +19,8 @@ using core::Run;
 using core::Workspace;
 
 // Each call does a little more of the work. Returns the fraction that is done, which is 1 once the
-// file has been written. Destroying it earlier cancels the export.
-using SlowExport = std::function<Result<float>()>;
+// file has been written. It may then set `warning`. Destroying it earlier cancels the export.
+using SlowExport = std::function<Result<float>(raft::LocalizedText& warning)>;
 
 // The layers above app/shell/ fill this in. An empty function means that the service is
 // unavailable. A result that is not returned is reported as the run's notice.
@@ -49,6 +49,8 @@ struct Platform {
     std::function<void(const std::string& file)> show_folder_of{};
     // Opens a file picker, where paths cannot be typed.
     std::function<void()> choose_file{};
+    // Asks the browser for the clipboard's text, which then arrives with `kPastedTableKey`.
+    std::function<void()> request_paste{};
     // Prints the web page.
     std::function<void()> print{};
     // Opens the documentation, if it is published beside the web app.

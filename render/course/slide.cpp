@@ -3,6 +3,7 @@
 #include "render/course/course.h"
 
 #include <algorithm>
+#include "render/widgets/text_log.h"
 
 namespace render::views {
 
@@ -45,6 +46,13 @@ PointsLayout LayOutPoints(const UiContext& ui_context, Canvas& canvas,
     return layout;
 }
 
+// Has an export warn of `text` if fitting it has taken a size that a class cannot read.
+void NoteIfIllegible(const UiContext& ui_context, std::string_view text, float size) {
+    constexpr float kLegibleSizeMin = 14;
+    if (ui_context.fonts.text_log != nullptr && size < kLegibleSizeMin)
+        ui_context.fonts.text_log->NoteMisfit(text);
+}
+
 // ---- Paragraphs ----
 
 // Wraps `paragraphs` at the largest size up to `style.size` at which they fit `box`, and sets that
@@ -60,8 +68,10 @@ std::vector<std::string_view> FitParagraphs(const UiContext& ui_context,
                                                          style.size, paragraph, box.width()))
                 lines.push_back(line);
         }
-        if (style.size <= kSizeMin || static_cast<float>(lines.size()) * style.size <= box.height())
-            return lines;
+        if (style.size > kSizeMin && static_cast<float>(lines.size()) * style.size > box.height())
+            continue;
+        if (!lines.empty()) NoteIfIllegible(ui_context, raft::Join(paragraphs, " "), style.size);
+        return lines;
     }
 }
 
@@ -122,6 +132,7 @@ Rect DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
     };
     float size = kChoiceSize;
     while (size > kSizeMin && total_height(size) > box.height()) size -= 1;
+    NoteIfIllegible(ui_context, choices.front().text, size);
     const bool is_answered = std::ranges::any_of(choices, &SlideChoice::is_marked);
     const float first_top = box.center().y - total_height(size) / 2;
     float top = first_top;
@@ -340,6 +351,7 @@ PointSizes DrawSlidePoints(const UiContext& ui_context, Canvas& canvas,
             layout.indent > area.width() / 2))
         layout = lay_out(layout.font_size * 0.96F);
     const float font_size = layout.font_size;
+    if (!points.empty()) NoteIfIllegible(ui_context, points.front(), font_size);
     const float gap = std::min((area.height() - layout.height) / count, kGapMax * font_size);
     PointSizes sizes{font_size, layout.indent};
     float top = area.center().y - (layout.height + (count - 1) * gap) / 2;

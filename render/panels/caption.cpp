@@ -26,6 +26,7 @@
 #include "render/picture/parts/annotations.h"
 #include "render/picture/parts/message_fields.h"
 #include "render/picture/picture.h"
+#include "render/widgets/text_log.h"
 
 namespace render::views {
 
@@ -235,6 +236,8 @@ CaptionLayout LayOutCaption(const View& view, std::span<const CaptionParagraph> 
         }
         if (spare_height >= 0 || size <= kFontSizeMin) break;
     }
+    if (view.fonts.text_log != nullptr && spare_height < 0)
+        view.fonts.text_log->NoteMisfit(paragraphs.front().text);
     CaptionLayout layout{size, spare_height};
     for (std::size_t i = 0; i < paragraphs.size(); ++i) {
         const CaptionParagraph& paragraph = paragraphs[i];

@@ -3,6 +3,7 @@ raftarium_library(render_widgets
     icons.cpp
     keyboard_focus.cpp
     svg_canvas.cpp
+    text_log.cpp
   O2
     display_list.cpp
     geometry.cpp

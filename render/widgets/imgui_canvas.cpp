@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cfloat>
 #include <cmath>
+#include "render/widgets/text_log.h"
 
 namespace render {
 
@@ -116,6 +117,7 @@ void ImguiCanvas::Polygon(std::span<const Vec2> points, Color fill) {
 void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     if (text.empty()) return;
     DrawToExportCanvas([&](Canvas& export_canvas) { export_canvas.Text(at, text, style); });
+    if (fonts_.text_log != nullptr) fonts_.text_log->NoteCharacters(text);
     float x = at.x;
     if (style.align != Align::kLeft) x -= MeasureText(text, style).x * AlignFraction(style.align);
     const ImVec2 corner{std::round(x), std::round(at.y - style.size / 2)};
@@ -126,6 +128,8 @@ void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
 Vec2 ImguiCanvas::MeasureText(std::string_view text, const TextStyle& style) {
     // An empty view may have a null end, which ImGui would take for a NUL-terminated string.
     if (text.empty()) return {0, style.size};
+    // A display list only measures its texts here.
+    if (fonts_.text_log != nullptr) fonts_.text_log->NoteCharacters(text);
     return FromImgui(FontOf(fonts_, style.font)
                          ->CalcTextSizeA(DrawableFontSize(style.size), FLT_MAX, 0, text.data(),
                                          text.data() + text.size()));

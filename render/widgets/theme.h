@@ -136,11 +136,14 @@ struct Theme {
 
 // ---- Dear ImGui styling ----
 
+class TextLog;
+
 // Fonts that the app has loaded into ImGui's atlas. Null means ImGui's current font.
 struct UiFonts {
     ImFont* regular = nullptr;
     ImFont* semibold = nullptr;
     ImFont* mono = nullptr;
+    TextLog* text_log = nullptr;  // Set in an export.
 };
 
 // Sets ImGui::GetStyle() from `theme`. Must be called whenever the theme or scale changes, and is

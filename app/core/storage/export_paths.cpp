@@ -28,7 +28,13 @@ std::string WithHomeExpanded(const std::string& typed_path) {
 }
 
 std::string FullPath(const std::string& typed_path, const std::string& extension) {
+#ifdef __EMSCRIPTEN__  // A download has no folder, and its name does not begin with a dot.
+    const std::string folder = ExportFolder() + "/";
+    const std::string name = typed_path.substr(typed_path.starts_with(folder) ? folder.size() : 0);
+    files::path path = raft::ReplaceAll(std::string(raft::Trim(name, "./")), "/", "-");
+#else
     files::path path = WithHomeExpanded(typed_path);
+#endif
     if (!path.has_root_path()) path = files::path(ExportFolder()) / path;
     std::string full = (ResolvePath(path.parent_path().string()) / path.filename()).string();
     return full.ends_with(extension) ? full : full + extension;

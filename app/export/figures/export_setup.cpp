@@ -121,10 +121,13 @@ views::FigurePreview PreviewFigure(core::Run& window, const views::UiState& wind
                                    const views::ExportRequest& request) {
     const auto figure = DrawRequestedFigure(window, window_ui, request);
     if (!figure.ok()) return {.error = figure.error()};
+    std::vector<raft::LocalizedText> warnings = figure.value().warnings;
+    if (!figure.value().missing_characters.empty())
+        warnings.push_back(figure.value().missing_characters);
     return {.display_list = figure.value().drawing,
             .alt_text = figure.value().alt_text,
             .size = SizeTextOf(figure.value()),
-            .warnings = figure.value().warnings,
+            .warnings = std::move(warnings),
             .page_count = figure.value().height_mm() / kPageHeightMm};
 }
 

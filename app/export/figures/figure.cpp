@@ -158,8 +158,8 @@ Result<Runs> RunsAt(const core::LoadedScript& script, const std::vector<core::Ti
         if (run.document().script_problem()) return Error{run.document().script_problem()->message};
         if (run.history().is_budget_exhausted()) {
             return Error{
-                _("reaching these points in time takes too many events; choose fewer or earlier "
-                  "ones")};
+                _("reaching these points in time takes too many events for the 500 MB that they "
+                  "share; choose fewer or earlier ones")};
         }
     }
     return runs;
@@ -981,7 +981,8 @@ class FigureLayout {
             options_.use_serif_font,
             shots_.front().run->script().title.In(ui_.settings.language),
             AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.settings.language),
-            warnings_};
+            warnings_,
+            imgui_.text_log().MissingCharacters(imgui_.fonts())};
         const bool hides_servers = std::ranges::any_of(
             shots_, [](const Shot& shot) { return !shot.settings.hidden_servers.empty(); });
         for (const views::ViewKind view : options_.views) {

@@ -30,7 +30,8 @@ struct Figure {
     std::string alt_text{};
     // For the author: omitted labels and notes, and a height beyond a page.
     std::vector<raft::LocalizedText> warnings{};
-    std::string csv{};  // The numbers behind a chart.
+    raft::LocalizedText missing_characters{};  // A warning for formats other than SVG with text.
+    std::string csv{};                         // The numbers behind a chart.
 
     [[nodiscard]] double height_mm() const {
         return width_mm * static_cast<double>(drawing->area().height() / drawing->area().width());

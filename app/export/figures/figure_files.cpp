@@ -85,7 +85,8 @@ static views::FigurePreview PreviewFigureOrSlides(core::Run& run, const views::U
     if (!request.is_slide_deck) return PreviewFigure(run, window_ui, request);
     const auto deck = DrawDeckOf(run, window_ui, request.moments);
     if (!deck.ok()) return {.error = deck.error()};
-    return {DrawDeckOverview(deck.value()).drawing};
+    return {.display_list = DrawDeckOverview(deck.value()).drawing,
+            .warnings = deck.value().warnings};
 }
 
 static Result<Done> SaveFigureOrSlides(core::Run& run, const views::UiState& window_ui,
@@ -117,7 +118,8 @@ static Result<shell::SlowExport> StartPptx(core::Run& run, const views::UiState&
     auto deck = DrawDeckOf(run, window_ui, request.moments);
     if (!deck.ok()) return Error{deck.error()};
     const auto job = std::make_shared<PptxExport>(std::move(deck.value()));
-    return shell::SlowExport([job, path = request.options.output_path]() -> Result<float> {
+    return shell::SlowExport([job, path = request.options.output_path](
+                                 raft::LocalizedText& /*warning*/) -> Result<float> {
         if (!job->Step(ExportBudget())) return job->progress().value_or(0);
         if (!job->result().ok()) return Error{job->result().error()};
         const OutputFile files[] = {{path, job->result().value()}};
@@ -142,10 +144,11 @@ static Result<shell::SlowExport> StartClip(core::Run& window, const views::UiSta
     if (!job.ok()) return Error{job.error()};
     clip->job = std::move(job.value());
     clip->job->OmitCompanions();
-    return shell::SlowExport([clip]() -> Result<float> {
+    return shell::SlowExport([clip](raft::LocalizedText& warning) -> Result<float> {
         if (!clip->job->Step(ExportBudget()))
             return std::min(clip->job->progress().value_or(0), 0.99F);
         if (const auto& error = clip->job->error()) return *error;
+        if (!clip->job->warnings().empty()) warning = clip->job->warnings().front();
         return 1.0F;
     });
 }

@@ -5,9 +5,13 @@
 #include <filesystem>
 #include <fstream>
 #include <random>
+#include <set>
 #include <system_error>
 
+#include "app/export/images/image.h"
 #include "app/os/files.h"
+#include "raft/base/text.h"
+#include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
 
@@ -42,18 +46,25 @@ class FileTransaction {
     }
 
     Result<Done> Stage(const OutputFile& file) {
-        const fs::path target = ResolvePath(file.path);
+        const fs::path path = file.path;
+        const bool keeps_old = !file.kept_path.empty();
+        const fs::path target =
+            keeps_old ? ResolvePath((path.parent_path() / ".").string()) / path.filename()
+                      : fs::path(ResolvePath(file.path));
         std::error_code error = CreateFolder(target.parent_path());
         if (error) return CannotWriteOutput(file.path, error);
-        const fs::file_status old_status = fs::status(target, error);
+        const fs::file_status old_status =
+            keeps_old ? fs::file_status() : fs::status(target, error);
         if (fs::exists(old_status) && !fs::is_regular_file(old_status)) {
             const auto reason =
                 fs::is_directory(old_status) ? std::errc::is_a_directory : std::errc::file_exists;
             return CannotWriteOutput(file.path, std::make_error_code(reason));
         }
-        if (auto writable = CheckWritable(file.path); !writable.ok()) return writable;
+        if (auto writable = CheckWritable(keeps_old ? file.kept_path : file.path); !writable.ok())
+            return writable;
         const auto sibling = [&] { return target.parent_path() / ("." + RandomFileName()); };
-        const Staged& staged = files_.emplace_back(Staged{target, sibling(), sibling()});
+        const Staged& staged = files_.emplace_back(
+            Staged{target, sibling(), keeps_old ? fs::path(file.kept_path) : sibling(), keeps_old});
         auto written = WriteFileAtomically(staged.temp_path.string(), file.bytes);
         if (fs::exists(old_status))
             fs::permissions(staged.temp_path, old_status.permissions(), error);
@@ -63,7 +74,7 @@ class FileTransaction {
     Result<Done> Commit() {
         std::error_code error;
         for (Staged& file : files_) {
-            if (fs::exists(file.target_path, error)) {
+            if (file.keeps_backup || fs::exists(file.target_path, error)) {
                 fs::rename(file.target_path, file.backup_path, error);
                 file.has_backup = !error;
             }
@@ -71,7 +82,9 @@ class FileTransaction {
             if (error) return CannotWriteOutput(file.target_path.string(), error);
             file.is_installed = true;
         }
-        for (const Staged& file : files_) fs::remove(file.backup_path, error);
+        for (const Staged& file : files_) {
+            if (!file.keeps_backup) fs::remove(file.backup_path, error);
+        }
         files_.clear();
         created_folders_.clear();
         return Done{};
@@ -82,6 +95,7 @@ class FileTransaction {
         fs::path target_path{};
         fs::path temp_path{};    // Holds the new contents until they are `is_installed`.
         fs::path backup_path{};  // Holds the previous file once that is `has_backup`.
+        bool keeps_backup = false;
         bool has_backup = false;
         bool is_installed = false;
     };
@@ -99,7 +113,48 @@ class FileTransaction {
     std::vector<fs::path> created_folders_{};  // Those created, outermost first.
 };
 
+// Looks for the mark only where we put it, since a document that includes a figure has it too.
+bool IsMadeByRaftarium(const std::string& path) {
+    const auto contents = ReadWholeFile(path);
+    if (!contents.ok()) return false;
+    const std::string_view bytes = contents.value();
+    if (path.ends_with(".svg")) {
+        return bytes.find("<svg") == bytes.rfind("<svg") &&
+               raft::HasSubstring(bytes, std::string("</desc>\n") + render::kSvgMakerElement);
+    }
+    if (path.ends_with(".pdf"))
+        return bytes.substr(0, bytes.rfind("startxref")).ends_with(kPdfMakerComment);
+    // An MP4 file has its metadata after the index of its frames.
+    return raft::HasSubstring(path.ends_with(".mp4") ? bytes : bytes.substr(0, 1000),
+                              "by Raftarium");
+}
+
 }  // namespace
+
+void SpareOtherFiles(std::vector<OutputFile>& files) {
+    std::set<std::string> paths;
+    for (std::size_t i = files.size(); i-- > 0;) {
+        if (!paths.insert(files[i].path).second)
+            files.erase(files.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    std::set<std::string> taken_paths;  // In lower case, which many file systems do not tell apart.
+    for (const std::string& path : paths) taken_paths.insert(raft::ToLower(path));
+    std::error_code error;
+    for (OutputFile& file : files) {
+        const fs::file_status status = fs::symlink_status(file.path, error);
+        if (!fs::is_symlink(status) &&
+            (!fs::is_regular_file(status) || IsMadeByRaftarium(file.path)))
+            continue;
+        const std::string extension = fs::path(file.path).extension().string();
+        const std::string stem = file.path.substr(0, file.path.size() - extension.size());
+        for (int number = 1; file.kept_path.empty(); ++number) {
+            const std::string path = stem + "-kept-" + std::to_string(number) + extension;
+            if (!fs::exists(fs::symlink_status(path, error)) &&
+                taken_paths.insert(raft::ToLower(path)).second)
+                file.kept_path = path;
+        }
+    }
+}
 
 Result<Done> WriteFilesTogether(std::span<const OutputFile> files) {
     FileTransaction transaction;

@@ -13,7 +13,13 @@ namespace app::exports {
 struct OutputFile {
     std::string path{};
     std::string bytes{};
+    // If set, what is at `path` is renamed to this, and not replaced. A link is not followed.
+    std::string kept_path{};
 };
+
+// Sets `kept_path` wherever a file would follow a symbolic link, or replace a file that does not
+// name Raftarium as its maker. Of several files with one path, only the last remains.
+void SpareOtherFiles(std::vector<OutputFile>& files);
 
 // Writes all files or none, and creates their folders. After an error, every existing file is
 // unchanged and no new file or folder remains. If a path occurs twice, the later file wins. The

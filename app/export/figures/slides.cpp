@@ -200,9 +200,8 @@ Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
     if (run.narration().slide.title.empty())
         step.text = raft::ReplaceAll(step.text, " = ", "\u00A0=\u00A0");
     if (!run.history().is_budget_exhausted()) return step;
-    return ErrorIn(run.script(),
-                   _("reaching these points in time takes too many events; choose fewer or earlier "
-                     "ones"));
+    return ErrorIn(run.script(), _("reaching these points in time takes too many events for the "
+                                   "500 MB that they share; choose fewer or earlier ones"));
 }
 
 // Returns the step that shows the result of the task of `task_step`, with its explanation. Returns
@@ -260,6 +259,9 @@ class SlideText {
     [[nodiscard]] render::UiContext context() const { return {theme_, imgui_.fonts()}; }
 
     [[nodiscard]] render::Canvas& metrics() { return metrics_; }
+    [[nodiscard]] std::vector<raft::LocalizedText> Warnings() const {
+        return imgui_.TextWarnings();
+    }
 
     // Returns an empty drawing of `size` pixels, on which one can draw while this object exists.
     [[nodiscard]] std::shared_ptr<render::DisplayList> NewDrawing(Vec2 size) {
@@ -285,6 +287,7 @@ class SlideText {
     [[nodiscard]] std::string Shorten(const std::string& text, const render::TextStyle& style,
                                       float width, std::size_t max_lines) const {
         if (Wrap(text, style, width).size() <= max_lines) return text;
+        imgui_.fonts().text_log->NoteMisfit(text);
         const std::string_view last_line = Wrap(text, style, width - style.size)[max_lines - 1];
         return std::string(text.data(), last_line.data() + last_line.size()) + "…";
     }
@@ -1376,6 +1379,8 @@ void DrawSpeakerNotes(render::Canvas& canvas, const Slide& slide, const SlideTex
         return lines * style.size;
     };
     while (style.size > 8 && height() > area.height()) style.size -= 2;
+    if (height() > area.height())
+        slide_text.context().fonts.text_log->NoteMisfit(slide.speaker_notes.front());
     Vec2 at = area.min;
     for (const std::string& paragraph : slide.speaker_notes)
         at.y = slide_text.Draw(canvas, at, paragraph, style, area.width()) + style.size / 2;
@@ -1409,6 +1414,13 @@ Result<Deck> DrawDeck(const std::vector<DeckPart>& parts, const DeckOptions& opt
         const auto added = AddPart(plan, options, slide_count, example, slide_text, deck);
         if (!added.ok()) return Error{added.error()};
     }
+    // These parts are drawn for good only with the pages, but their texts may lead to warnings.
+    const auto scratch = slide_text.NewDrawing(kSlideSize);
+    views::DrawWholeSlide(slide_text.context(), *scratch, {.title = deck.title}, deck.language);
+    for (const Slide& slide : deck.slides) {
+        if (options.shows_notes) DrawSpeakerNotes(*scratch, slide, slide_text);
+    }
+    std::ranges::copy(slide_text.Warnings(), std::back_inserter(deck.warnings));
     return deck;
 }
 

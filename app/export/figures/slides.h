@@ -31,6 +31,7 @@ struct DeckOptions {
     raft::Language language = raft::Language::kEnglish;
     render::ThemeKind theme = render::ThemeKind::kLight;  // Files have a white background.
     std::vector<raft::sim::ScreenPart> hidden_parts{};    // Marks to leave out.
+    bool shows_notes = false;                             // See `DrawDeckPages`.
     // Called before each slide is drawn, with its number (from 1) and the total. May be empty.
     std::function<void(std::size_t slide, std::size_t slides)> on_progress{};
 };
@@ -50,7 +51,7 @@ struct Deck {
     std::string title{};  // Of the title slide. Empty: there is none.
     raft::Language language = raft::Language::kEnglish;
     std::vector<Slide> slides{};                  // Without the title slide. Never empty.
-    std::vector<raft::LocalizedText> warnings{};  // Labels and annotations that were left out.
+    std::vector<raft::LocalizedText> warnings{};  // About what was left out, or does not fit.
 };
 
 // Runs the scripts and draws their steps in order. Returns an error if a script fails, a step does

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "app/core/scripts/assets.h"
+#include "app/export/images/image.h"
 #include "app/os/system.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
@@ -237,13 +238,17 @@ std::string DateOfSource() {
     return date.empty() ? FormatUtc(0) : date;
 }
 
-// Adds the resolution to a PNG. Cairo omits it, and readers then assume 72 dpi.
-void AddDensity(std::string& png) {
+// Adds the maker and the resolution to a PNG. Cairo omits that, and readers then assume 72 dpi.
+void AddPngMetadata(std::string& png) {
     constexpr std::size_t kHeaderBytes = 33;  // The signature and the chunk IHDR.
     // A pHYs chunk for 300 dpi: 11,811 pixels per metre in x and y, then its CRC.
     constexpr std::string_view kChunk{"\0\0\0\x09pHYs\0\0\x2E\x23\0\0\x2E\x23\x01\x78\xA5\x3F\x76",
                                       21};
-    if (png.size() > kHeaderBytes) png.insert(kHeaderBytes, kChunk);
+    // A tEXt chunk with `kMakerText`, then its CRC.
+    constexpr std::string_view kMakerChunk{
+        "\0\0\0\x19tEXtComment\0Made by Raftarium\xEB\xDE\x49\x84", 37};
+    if (png.size() > kHeaderBytes)
+        png.insert(kHeaderBytes, std::string(kChunk).append(kMakerChunk));
 }
 
 cairo_surface_t* SurfaceOf(const CairoTarget& target, std::string* file) {
@@ -265,6 +270,7 @@ cairo_surface_t* SurfaceOf(const CairoTarget& target, std::string* file) {
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_SUBJECT,
                                    render::PrintableText(target.description).c_str());
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_CREATE_DATE, date.c_str());
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_CREATOR, "Raftarium");
     return pdf;
 }
 
@@ -274,7 +280,8 @@ void AddSvgDescription(std::string& file, const CairoTarget& target) {
     if (tag_end == std::string::npos) return;
     file.replace(tag_end, 1,
                  " role=\"img\">\n<title>" + render::EscapeXml(target.title) + "</title>\n<desc>" +
-                     render::EscapeXml(target.description) + "</desc>");
+                     render::EscapeXml(target.description) + "</desc>\n" +
+                     render::kSvgMakerElement);
 }
 
 }  // namespace
@@ -302,12 +309,15 @@ std::string RenderWithCairo(const CairoTarget& target,
         cairo_destroy(cairo);
         if (target.format == CairoFormat::kPng) {
             cairo_surface_write_to_png_stream(surface, Append, &file);
-            AddDensity(file);
+            AddPngMetadata(file);
         }
         cairo_surface_finish(surface);
     }
     cairo_surface_destroy(surface);
     if (target.format == CairoFormat::kSvgOfPaths) AddSvgDescription(file, target);
+    if (const std::size_t end = file.rfind("startxref");
+        target.format == CairoFormat::kPdf && end != std::string::npos)
+        file.insert(end, kPdfMakerComment);
     return file;
 }
 

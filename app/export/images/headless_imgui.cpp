@@ -37,6 +37,7 @@ HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
     io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
     io.Fonts->TexDesiredFormat = ImTextureFormat_Alpha8;
     fonts_ = shell::LoadFonts(scale, serif);
+    fonts_.text_log = &text_log_;
 }
 
 HeadlessImgui::~HeadlessImgui() {

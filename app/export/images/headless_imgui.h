@@ -5,6 +5,7 @@
 
 #include "imgui.h"
 #include "render/widgets/geometry.h"
+#include "render/widgets/text_log.h"
 #include "render/widgets/theme.h"
 
 namespace app::exports {
@@ -26,6 +27,12 @@ class HeadlessImgui {
 
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
 
+    // Has all texts that were drawn or measured with `fonts()`.
+    [[nodiscard]] const render::TextLog& text_log() const { return text_log_; }
+    [[nodiscard]] std::vector<raft::LocalizedText> TextWarnings() const {
+        return text_log_.Warnings(fonts_);
+    }
+
     // Calls `draw` inside one frame that lasts `seconds` > 0. `ImGui::GetDrawData` then holds the
     // result. Its textures have one alpha byte per pixel, and are acknowledged.
     void Frame(const std::function<void()>& draw, float seconds = 1.0F / 60);
@@ -33,6 +40,7 @@ class HeadlessImgui {
   private:
     ImGuiContext* previous_context_;  // Possibly in the middle of a frame; may be null.
     ImGuiContext* context_;
+    render::TextLog text_log_{};
     render::UiFonts fonts_{};
 };
 

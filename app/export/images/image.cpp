@@ -34,13 +34,11 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
     png_text comment{};
     std::array<char, 8> key{"Comment"};
     std::array<char, 64> text{};
-    if (comment_text != nullptr) {
-        std::snprintf(text.data(), text.size(), "%s", comment_text);
-        comment.compression = PNG_TEXT_COMPRESSION_NONE;
-        comment.key = key.data();
-        comment.text = text.data();
-        png_set_text(png, info, &comment, 1);
-    }
+    std::snprintf(text.data(), text.size(), "%s", comment_text);
+    comment.compression = PNG_TEXT_COMPRESSION_NONE;
+    comment.key = key.data();
+    comment.text = text.data();
+    png_set_text(png, info, &comment, 1);
     png_write_info(png, info);
     for (int y = 0; y < image.size.height; ++y) {
         png_byte* to = row;

@@ -39,6 +39,11 @@ struct Image {
     }
 };
 
+// Each exported file names its maker in its metadata, so that a script may replace it.
+inline constexpr const char* kMakerText = "Made by Raftarium";
+// A PDF has this before its last "startxref" too, since Cairo may compress the metadata.
+inline constexpr const char* kPdfMakerComment = "% Made by Raftarium\n";
+
 // An image with four bytes per pixel: red, green, blue and alpha.
 struct RgbaImage {
     PixelSize size{};
@@ -48,9 +53,10 @@ struct RgbaImage {
 // Returns the pixels of the PNG file `png`; nullopt if libpng fails.
 [[nodiscard]] std::optional<RgbaImage> DecodePng(std::string_view png);
 // Returns `image` as an RGB PNG file. It uses compression level 3 without filtering, which is six
-// times faster than the default and barely larger for drawings. `comment_text`, if not null, is
+// times faster than the default and barely larger for drawings. `comment_text` is
 // stored as a comment of at most 63 bytes.
-[[nodiscard]] Result<std::string> EncodePng(const Image& image, const char* comment_text = nullptr);
+[[nodiscard]] Result<std::string> EncodePng(const Image& image,
+                                            const char* comment_text = kMakerText);
 // Encodes `image` and writes it atomically.
 [[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path);
 

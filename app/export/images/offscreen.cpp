@@ -33,11 +33,13 @@ const Image& OffscreenRenderer::Rasterize() {
     return rasterizer_.image();
 }
 
-Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size) {
+Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size,
+                    std::vector<raft::LocalizedText>* warnings) {
     OffscreenRenderer screen(size);
     // The layout, such as the number of log columns, settles in the second frame.
     constexpr int kFrames = 3;
     for (int i = 0; i < kFrames; ++i) screen.Frame(workspace, ui);
+    if (warnings != nullptr) *warnings = screen.TextWarnings();
     return screen.Rasterize();
 }
 

@@ -26,6 +26,9 @@ class OffscreenRenderer {
     const Image& Rasterize();
     // The result of the last call of `Rasterize`.
     [[nodiscard]] const Image& image() const { return rasterizer_.image(); }
+    [[nodiscard]] std::vector<raft::LocalizedText> TextWarnings() const {
+        return imgui_.TextWarnings();
+    }
     // The regions that the last call of `Rasterize` redrew; see `Rasterizer::damaged_rects`.
     [[nodiscard]] std::span<const PixelRect> damaged_rects() const {
         return rasterizer_.damaged_rects();
@@ -38,7 +41,9 @@ class OffscreenRenderer {
     shell::Platform platform_;
 };
 
-// Returns a screenshot of the run in its current state. No time passes.
-[[nodiscard]] Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size);
+// Returns a screenshot of the run in its current state. No time passes. Sets `warnings`, unless
+// that is null, to those about its texts.
+[[nodiscard]] Image DrawOffscreen(core::Workspace& workspace, views::UiState& ui, PixelSize size,
+                                  std::vector<raft::LocalizedText>* warnings = nullptr);
 
 }  // namespace app::exports

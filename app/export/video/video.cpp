@@ -168,6 +168,7 @@ Result<Done> VideoExport::WriteFiles() {
     if (!poster.ok()) return Error{poster.error()};
     if (auto written = WriteFileAtomically(path_, bytes.value()); !written.ok()) return written;
     written_ = true;
+    warnings_ = main_pass_->renderer->TextWarnings();
     if (!writes_companions_) return Done{};
     WriteCompanion(".png", poster.value());
     if (UsesFfmpeg(video_.format)) WriteCompanion(".vtt", WebVttOf(cues_, video_.fps));

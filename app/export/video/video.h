@@ -54,7 +54,7 @@ class VideoExport : public raft::Job {
     // Why the video was not written, once the job is done.
     [[nodiscard]] const std::optional<Error>& error() const { return error_; }
 
-    // Why the poster or the captions were not written, although the video was.
+    // Which texts the video fails to show, and why its poster or its captions were not written.
     [[nodiscard]] const std::vector<raft::LocalizedText>& warnings() const { return warnings_; }
 
   private:
