@@ -31,11 +31,12 @@ constexpr float kLessonWeight = 1.05F;
 constexpr float kBugWeight = 0.85F;
 constexpr float kGlossaryWeight = 0.85F;
 constexpr float kCommandWeight = 0.8F;
+constexpr float kHowToActionWeight = 1.5F;  // For an action that has all words of "How do I ...?"
 
 #ifdef __EMSCRIPTEN__
 constexpr const char* kExportKeywords = "SVG PNG";
 #else
-constexpr const char* kExportKeywords = "PDF SVG PNG PowerPoint PPTX lecture";
+constexpr const char* kExportKeywords = "PDF SVG PNG PPTX latex lecture";
 #endif
 
 std::string InAllLanguages(const raft::LocalizedText& text) {
@@ -47,6 +48,32 @@ std::string InAllLanguages(const raft::LocalizedText& text) {
 
 SearchDocument DocumentOf(const SearchResult& result) {
     return {.title = InAllLanguages(result.title), .text = InAllLanguages(result.text)};
+}
+
+// Returns the words that other programs use for what `action` offers.
+std::string KeywordsOf(const ActionSpec& action) {
+    constexpr std::pair<std::string_view, MsgId> kKeywords[] = {
+        {"Faster", _("speed up the animation or the simulation, too slow", "search terms")},
+        {"Slower", _("slow down the animation or the simulation, too fast", "search terms")},
+        {"Options…",
+         _("change the number of servers, set the latency or the packet loss", "search terms")},
+        {"Zoom in", _("font size, make the text larger or bigger, too small", "search terms")},
+        {"Zoom out", _("font size, make the text smaller", "search terms")},
+        {"Start over", _("reset the cluster or the simulation", "search terms")},
+        {"Copy link", _("share or send a link to students", "search terms")},
+        {"Open file…", _("load or import my own script, trace or logs", "search terms")},
+        {"Start or stop random faults", _("chaos testing", "search terms")},
+        {"Course", _("tutorial, getting started, for beginners", "search terms")},
+        {"Full screen", _("fullscreen for a projector", "search terms")},
+        {"Keyboard and mouse", _("keyboard shortcuts, hotkeys", "search terms")},
+        {"Change a rule",
+         _("summary of Raft, cheat sheet, all rules on one page, Figure 2, print the rules",
+           "search terms")}};
+    if (action.id == Action::kExport) return kExportKeywords;
+    for (const auto& [title, keywords] : kKeywords) {
+        if (raft::LocalizedText(action.title).english() == title) return InAllLanguages(keywords);
+    }
+    return "";
 }
 
 bool EqualsInSomeLanguage(const raft::LocalizedText& text, std::string_view query) {
@@ -173,15 +200,24 @@ raft::course::SearchIndex IndexOfRuleChanges() {
     return raft::course::SearchIndex(documents);
 }
 
-bool AsksWhatIf(std::string_view query) {
-    const std::string phrases = InAllLanguages(
-        _("what if,happens if,goes wrong,why must,why does raft need", "search terms"));
-    for (const std::string_view line : raft::SplitAt(phrases, '\n')) {
-        for (const std::string_view phrase : raft::SplitAt(line, ',')) {
-            if (!phrase.empty() && raft::HasSubstring(raft::ToLower(query), phrase)) return true;
-        }
+// Returns where `query` first has one of `phrases`, which are separated by commas; else npos.
+std::size_t FindPhrase(std::string_view query, const MsgId& phrases) {
+    const std::string all = raft::ReplaceAll(InAllLanguages(phrases), "\n", ",");
+    std::size_t first = std::string::npos;
+    for (const std::string_view phrase : raft::SplitAt(all, ',')) {
+        if (!phrase.empty()) first = std::min(first, raft::ToLower(query).find(phrase));
     }
-    return false;
+    return first;
+}
+
+bool AsksWhatIf(std::string_view query) {
+    return FindPhrase(query, _("what if,happens if,goes wrong,why must,why does raft need",
+                               "search terms")) != std::string::npos;
+}
+
+bool AsksHowTo(std::string_view query) {
+    return FindPhrase(query, _("how do i ,how can i ,how to ,is there a ", "search terms")) == 0 ||
+           FindPhrase(query, _("where is the ,where can i ", "search terms")) != std::string::npos;
 }
 
 // Inserts the best few of `hits`, which are bugs. They come after the best answer, because most
@@ -346,11 +382,7 @@ void CourseSearch::AddCommandsAndActions(std::vector<SearchDocument>& documents)
                            .text = action.description,
                            .action = &action}});
         documents.push_back(DocumentOf(items_.back().result));
-        if (action.id == Action::kExport) documents.back().keywords = kExportKeywords;
-        if (action.id != Action::kRules) continue;
-        documents.back().keywords = InAllLanguages(
-            _("summary of Raft, cheat sheet, all rules on one page, Figure 2, print the rules",
-              "search terms"));
+        documents.back().keywords = KeywordsOf(action);
     }
 }
 
@@ -365,9 +397,11 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
         }
         return results;
     }
-    // A command or an action does not answer a question, and is useless if it does something else.
+    // A command or an action rarely answers a question, and is useless if it does something else.
     const bool is_question = raft::course::IsWordedAsQuestion(query);
+    const bool asks_how_to = AsksHowTo(trimmed_query);
     RankedResults ranked_results;
+    RankedResults partly_matching_actions;  // They are better than no result.
     for (const raft::course::SearchHit& hit : index_.Find(query)) {
         const auto& [result, weight] = items_[hit.document_index];
         const bool is_command_or_action =
@@ -375,10 +409,15 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
             (result.kind == ResultKind::kAction && result.action->id != Action::kRules);
         if (IsNamedBy(result, trimmed_query)) {
             results.push_back(result);
+        } else if (result.kind == ResultKind::kAction && hit.matches_all_words && asks_how_to) {
+            ranked_results.emplace_back(hit.score * kHowToActionWeight, &result);
         } else if (!is_command_or_action || (hit.matches_all_words && !is_question)) {
             ranked_results.emplace_back(hit.score * weight, &result);
+        } else if (result.kind == ResultKind::kAction) {
+            partly_matching_actions.emplace_back(hit.score, &result);
         }
     }
+    if (ranked_results.empty()) ranked_results = std::move(partly_matching_actions);
     SortByScore(ranked_results);
     if (!is_question) ThinOutQuestions(ranked_results);
     PromoteDefinitions(query, ranked_results);

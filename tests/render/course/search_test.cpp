@@ -98,6 +98,25 @@ TEST_CASE("search: questions from the lab find their answers") {
           0);
     CHECK(RankOf("lab-no-op", "Do I need a no-op in my lab") == 0);
     CHECK(RankOf("lab-tester", "test my lab") < 3);
+    CHECK(RankOf("lab-apply-error", "apply error: commit index=7 server=1 111 != server=2 222") ==
+          0);
+    CHECK(RankOf("lab-apply-order", "apply error: server 2 apply out of order 7") == 0);
+}
+
+TEST_CASE("search: everyday words find an answer or an action") {
+    CHECK(RankOf("snapshots", "日志太长了怎么办") == 0);
+    CHECK(RankOf("split-brain", "脑裂会不会丢数据") == 0);
+    CHECK(RankOf("single-server-changes", "怎么增加一台机器") < 3);
+    for (const auto& [query, title] : {std::pair{"dark mode", "Dark theme"},
+                                       {"font size", "Zoom"},
+                                       {"怎么增加一台机器", "Add a server"},
+                                       {"how do I kill a node", "Crash"},
+                                       {"export to PowerPoint", "Export"},
+                                       {"slow down the animation", "Slower"},
+                                       {"修改节点数量", "Options"}}) {
+        INFO(query, ": ", First(query).title.english());
+        CHECK(First(query).title.english().starts_with(title));
+    }
 }
 
 TEST_CASE("search: the FAQ leaves room for other results") {
