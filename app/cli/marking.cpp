@@ -53,7 +53,11 @@ Result<raft::sim::History> Replay(const raft::sim::Script& script) {
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
     while (!runner.finished(history)) {
-        if (history.total_work() > kWorkMax) return Error{_("the run is too long to be marked")};
+        if (history.total_work() > kWorkMax) {
+            return Error{
+                raft::FormatText(_("the run is too long to be marked; the limit is {most} events"),
+                                 {{"most", kWorkMax}})};
+        }
         runner.RunSlice(history);
         history.ClearEvents();
     }

@@ -23,8 +23,10 @@ using raft::sim::StepUnit;
 
 namespace {
 
-raft::LocalizedText TooFarForLink() {
-    return _("reaching the position in this link takes too many events");
+raft::LocalizedText TooFarForLink(raft::sim::EventId events_max) {
+    return raft::FormatText(
+        _("reaching the position in this link takes too many events, more than {most}"),
+        {{"most", events_max}});
 }
 
 // The message for when `StepTo` finds nothing.
@@ -159,7 +161,7 @@ std::optional<Command> JobQueue::Parse(const std::string& line) {
 
 void JobQueue::Do(const Command& command, const OnError& on_error) {
     if (!raft::sim::TakesTime(command)) {
-        if (over_event_limit()) return Fail(TooFarForLink());
+        if (over_event_limit()) return Fail(TooFarForLink(events_max_));
         const auto status = lesson_.Do(command);
         if (!status.ok() && on_error) on_error(status.error());
         return;
@@ -190,7 +192,7 @@ void JobQueue::Do(const Command& command, const OnError& on_error) {
         }
         command_run_ = {};
         auto status = history_.TakeFailure();
-        if (exceeds_limit) status = raft::sim::Refused(TooFarForLink());
+        if (exceeds_limit) status = raft::sim::Refused(TooFarForLink(events_max_));
         status = lesson_.AfterCommand(command, branch, std::move(status));
         if (!status.ok() && on_error) on_error(status.error());
         status_.target_time = 0;
@@ -261,7 +263,7 @@ void JobQueue::SkipTo(Micros at) {
 bool JobQueue::SkipSlice(Micros at) {
     const bool finished = document_.SkipSlice(at);
     if (over_event_limit() || (events_max_ > 0 && history_.is_budget_exhausted()))
-        Fail(TooFarForLink());
+        Fail(TooFarForLink(events_max_));
     return finished || failure_;
 }
 

@@ -111,8 +111,9 @@ Result<LoadedScript> ScriptAt(const RunPoint& point, const Downloads& downloads)
     }
     std::error_code error;
     if (point.is_too_large && !(point.is_file && std::filesystem::exists(source, error))) {
-        return Error{raft::FormatText(_("{name} is too large to be kept here. Open it again."),
-                                      {{"name", views::WithoutFolder(source)}})};
+        return Error{raft::FormatText(
+            _("{name} is too large to be kept here, at more than {most} kB. Open it again."),
+            {{"name", views::WithoutFolder(source)}, {"most", kKeptTextMax / 1000}})};
     }
     if (IsAddress(source)) return DownloadedScript(source, downloads);
     return point.is_file || IsLink(source) ? LoadScript(source) : LoadBuiltin(source);

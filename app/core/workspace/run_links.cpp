@@ -154,7 +154,11 @@ static void ReplayLinkAction(Run& run, const std::string& action,
             commands.push_back(line.command);
             repeated_bytes += line.text.size();
         }
-        if (repeated_bytes > kRepeatedBytesMax) return fail(_("the link repeats too many lines"));
+        if (repeated_bytes > kRepeatedBytesMax) {
+            return fail(
+                raft::FormatText(_("the link repeats too many lines, more than {most} bytes"),
+                                 {{"most", kRepeatedBytesMax}}));
+        }
         if (commands.empty()) return fail(_("the scenario has no such line"));
     } else {
         auto parsed = raft::sim::ParseLine(action, ParseContextOf(run.cluster()));
@@ -398,8 +402,9 @@ Result<Link> LinkToCurrentState(Run& run) {
         run.lesson().NextPage();
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
-    const raft::MsgId too_many_events =
-        _("this run has too many events for a link; save it as a script instead");
+    const raft::LocalizedText too_many_events = raft::FormatText(
+        _("this run has too many events for a link, more than {most}; save it as a script instead"),
+        {{"most", kEventsMax}});
     if (run.cluster().last_event() > kEventsMax) return Error{too_many_events};
     if (const auto attempt = LinkToAttempt(run)) return *attempt;
     Link link;

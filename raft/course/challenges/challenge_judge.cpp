@@ -85,7 +85,11 @@ ChallengeJudge::ChallengeJudge(std::shared_ptr<const Challenge> challenge)
         runner.RunSlice(history);
         history.ClearEvents();
     }
-    if (!runner.finished(history)) start_error_ = _("the start of this challenge is too long");
+    if (!runner.finished(history)) {
+        start_error_ =
+            FormatText(_("the start of this challenge is too long; it may have {most} events"),
+                       {{"most", sim::kQuickCheckEvents}});
+    }
     if (runner.problem()) start_error_ = runner.problem()->message;
     for (const sim::HistoryAction* action : ActionsTo(history, history.cursor())) {
         if (ChangesCluster(*action)) start_actions_.push_back(*action);

@@ -254,8 +254,12 @@ std::optional<std::size_t> LessonRunner::LookAhead(Run run, LookAheadState& look
     for (std::size_t i = 0; starts_new_cluster && i < cluster_index_; ++i)
         retained_bytes += clusters_[i].history.retained_bytes();
     if (starts_new_cluster && retained_bytes > kKeptBytesMax) {
-        runner.RefuseNextLine(history, _("the earlier clusters need too much memory to be kept; "
-                                         "split the script into several"));
+        runner.RefuseNextLine(
+            history,
+            FormatText(
+                _("the earlier clusters need too much memory to be kept, more than {most} MB; "
+                  "split the script into several"),
+                {{"most", kKeptBytesMax >> 20U}}));
         stop = End::kProblem;
     } else if (starts_new_cluster) {
         clusters_.resize(cluster_index_ + 2);

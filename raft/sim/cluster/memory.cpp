@@ -55,7 +55,8 @@ Status BacklogTooLarge() {
 
 Status TooManyEventsAtOnce() {
     return {Status::Code::kTooManyEvents,
-            _("this command would cause too many events at once; take smaller steps")};
+            _("this command would cause too many events at once, more than 128 MB of them or "
+              "100000 deliveries; take smaller steps")};
 }
 
 Status EventBudget::Check(const Simulation& sim) {

@@ -210,7 +210,8 @@ static LocalizedText ValidateEditedDisk(const DiskState& disk) {
                           {{"last", previous_term}});
     }
     if (disk.hard_state.term > kNumberMax) {
-        return _("the term is too large", "an edit");
+        return FormatText(_("the term is too large; the maximum is {most}"),
+                          {{"most", kNumberMax}});
     }
     return {};
 }

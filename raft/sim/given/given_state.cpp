@@ -53,7 +53,9 @@ LocalizedText WhyUnrepresentable(const GivenServer& given) {
         return FormatText(_("nextIndex must be between 1 and {most}"),
                           {{"most", given.last_index() + 1}});
     }
-    if (given.term > kNumberMax) return _("the term is too large");
+    if (given.term > kNumberMax)
+        return FormatText(_("the term is too large; the maximum is {most}"),
+                          {{"most", kNumberMax}});
     return {};
 }
 

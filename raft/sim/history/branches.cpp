@@ -852,9 +852,11 @@ void History::CountCommandWork(std::uint64_t work) {
 
 Status History::CheckCommandWork(std::uint64_t earlier_clusters_work) const {
     if (earlier_clusters_work + command_work_ <= limits_.max_command_work) return Status::Ok();
-    return Refused(
-        _("the commands that take no simulated time have needed too much computation; use fewer "
-          "or smaller ones, or start over with a command such as \"cluster 5\""));
+    return Refused(FormatText(
+        _("the commands that take no simulated time have needed too much computation, more than "
+          "{most} events do; use fewer or smaller ones, or start over with a command such as "
+          "\"cluster 5\""),
+        {{"most", limits_.max_command_work}}));
 }
 
 std::size_t History::CountNewEvents() {
@@ -882,8 +884,9 @@ Status History::CheckRoomForAction() {
     RAFT_RETURN_IF_ERROR(CheckCommandWork());
     CountNewEvents();
     if (action_bytes_ > limits_.max_bytes / 4 * 3) {
-        return Refused(
-            _("the preceding commands have caused too many events; use fewer commands in a row"));
+        return Refused(FormatText(_("the preceding commands have caused too many events, more than "
+                                    "{most} MB; use fewer commands in a row"),
+                                  {{"most", (limits_.max_bytes / 4 * 3) >> 20U}}));
     }
     // A replay of the past may have used a quarter more for its events; see `CheckMemoryBudget`.
     const std::size_t max_bytes = limits_.max_bytes;
@@ -907,9 +910,10 @@ Status History::CheckRoomForBranch() const {
                                   {{"most", limits_.max_branches}}));
     }
     if (bytes <= limits_.max_bytes / 8) return Status::Ok();
-    return Refused(
-        _("the branches need too much memory; start over with a command such as "
-          "\"cluster 5\""));
+    return Refused(FormatText(_("the branches need too much memory, more than {most} MB; start "
+                                "over with a command such as "
+                                "\"cluster 5\""),
+                              {{"most", (limits_.max_bytes / 8) >> 20U}}));
 }
 
 bool History::CheckMemoryBudget(bool is_simulating) {

@@ -379,7 +379,9 @@ Status History::DoOne(const GoBack& command) {
         const auto target = Before(command.unit, command.count);
         if (total_work_ > back_work_deadline_) {
             if (i > 0) Go(original_cursor);
-            return Refused(_("going back that far takes too long; use \"goto\" with a time"));
+            return Refused(FormatText(_("going back that far takes too long, longer than {most} "
+                                        "events; use \"goto\" with a time"),
+                                      {{"most", limits_.max_back_command_work}}));
         }
         if (!target.has_value()) return i == 0 ? Refused(NoneBefore(command.unit)) : Status::Ok();
         Go(*target);
