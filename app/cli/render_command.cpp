@@ -734,11 +734,10 @@ Result<int> WriteScriptsFiles(PendingFiles files, Language language) {
         return Error{written.error()};
     for (const exports::OutputFile& file : files) {
         if (file.kept_path.empty()) continue;
-        ReportError(
-            raft::FormatText(
-                _("{path} was a link, or a file without Raftarium's mark; it is kept as {kept}"),
-                {{"path", file.path}, {"kept", file.kept_path}}),
-            language);
+        ReportError(raft::FormatText(_("{path} was a link, or not an unchanged figure or video of "
+                                       "Raftarium; it is kept as {kept}"),
+                                     {{"path", file.path}, {"kept", file.kept_path}}),
+                    language);
     }
     return 0;
 }

@@ -4,7 +4,8 @@ target_sources(app PRIVATE
     figures/export_setup.cpp
     figures/figure.cpp
     figures/slides.cpp
-    images/headless_imgui.cpp)
+    images/headless_imgui.cpp
+    images/maker_mark.cpp)
 raftarium_hot_sources(app images/rasterizer.cpp)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.

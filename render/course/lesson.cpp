@@ -21,6 +21,7 @@
 #include "render/panels/panels.h"
 #include "render/picture/parts/shapes.h"
 #include "render/state/html_state.h"
+#include "render/widgets/text_log.h"
 
 namespace render::views {
 
@@ -75,6 +76,9 @@ class NarrationStrip {
             if (scrolls_ || needed_height <= (keeps_height ? area_.height() + slack : height_limit))
                 break;
         }
+        if (view.fonts.text_log != nullptr &&
+            needed_height > std::max(height_limit, area_.height() + slack))
+            view.fonts.text_log->NoteMisfit(view.translator.Say(narration_.text));
         if (needed_height > area_.height() + slack)
             area_.min.y = area_.max.y - std::min(needed_height, height_limit);
     }

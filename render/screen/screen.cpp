@@ -23,6 +23,7 @@
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 #include "render/tools/tools.h"
+#include "render/widgets/text_log.h"
 
 namespace render::views {
 
@@ -394,6 +395,8 @@ void DrawBareLayout(const View& view, Vec2 size) {
                         Align::kCenter};
         const float available = size.x - 2 * theme.spacing.large;
         style.size *= Clamp(available * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
+        if (view.fonts.text_log != nullptr && canvas.MeasureText(title, style).x > available)
+            view.fonts.text_log->NoteMisfit(title);
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
     if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);

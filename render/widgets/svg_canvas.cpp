@@ -221,7 +221,7 @@ std::string SvgCanvas::File(const Rect& area, double width_mm, std::string_view 
            std::string(serif_ ? kSerifFonts : kSansFonts) +
            "\" style=\"font-variant-numeric:tabular-nums\" xml:space=\"preserve\">\n<title>" +
            EscapeXml(title) + "</title>\n<desc>" + EscapeXml(description) + "</desc>\n" +
-           kSvgMakerElement + "\n" + elements_ + "</svg>\n";
+           elements_ + "</svg>\n";
 }
 
 }  // namespace render

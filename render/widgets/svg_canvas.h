@@ -8,9 +8,6 @@
 
 namespace render {
 
-// Follows the description in each of our SVG files.
-inline constexpr const char* kSvgMakerElement = "<metadata>Made by Raftarium</metadata>";
-
 // Vertical font metrics in em. `TextStyle::size` is the line height, from the highest ascender to
 // the lowest descender. `FontMetricsOf` describes Times instead of Inter if `serif` is set.
 struct FontMetrics {

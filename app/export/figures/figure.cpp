@@ -13,6 +13,7 @@
 
 #include "app/core/scripts/assets.h"
 #include "app/export/images/headless_imgui.h"
+#include "app/export/images/maker_mark.h"
 #include "app/shell/frame.h"
 #include "imgui.h"
 #include "raft/explain/summary/summary.h"
@@ -1236,7 +1237,8 @@ Figure DrawFigure(const raft::verify::ExperimentRunner& experiment, raft::Langua
 std::string SvgOf(const Figure& figure) {
     render::SvgCanvas svg(*figure.drawing, figure.use_serif_font);
     figure.drawing->DrawOn(svg);
-    return svg.File(figure.drawing->area(), figure.width_mm, figure.title, figure.alt_text);
+    return WithSvgMakerMark(
+        svg.File(figure.drawing->area(), figure.width_mm, figure.title, figure.alt_text));
 }
 
 }  // namespace app::exports

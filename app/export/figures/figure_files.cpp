@@ -49,7 +49,9 @@ std::string EncodePdf(std::span<const Figure> pages) {
     std::vector<render::DisplayList*> parts;
     for (const Figure& page : pages) parts.push_back(page.drawing.get());
     const Figure& first = pages.front();
-    return RenderWithCairo(CairoTargetOf(first, CairoFormat::kPdf, first.drawing->area()), parts);
+    CairoTarget target = CairoTargetOf(first, CairoFormat::kPdf, first.drawing->area());
+    target.is_figure = false;
+    return RenderWithCairo(target, parts);
 }
 
 // ---- The export dialog ----

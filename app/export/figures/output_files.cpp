@@ -8,10 +8,9 @@
 #include <set>
 #include <system_error>
 
-#include "app/export/images/image.h"
+#include "app/export/images/maker_mark.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
-#include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
 
@@ -113,20 +112,9 @@ class FileTransaction {
     std::vector<fs::path> created_folders_{};  // Those created, outermost first.
 };
 
-// Looks for the mark only where we put it, since a document that includes a figure has it too.
-bool IsMadeByRaftarium(const std::string& path) {
+bool HoldsUnchangedExport(const std::string& path) {
     const auto contents = ReadWholeFile(path);
-    if (!contents.ok()) return false;
-    const std::string_view bytes = contents.value();
-    if (path.ends_with(".svg")) {
-        return bytes.find("<svg") == bytes.rfind("<svg") &&
-               raft::HasSubstring(bytes, std::string("</desc>\n") + render::kSvgMakerElement);
-    }
-    if (path.ends_with(".pdf"))
-        return bytes.substr(0, bytes.rfind("startxref")).ends_with(kPdfMakerComment);
-    // An MP4 file has its metadata after the index of its frames.
-    return raft::HasSubstring(path.ends_with(".mp4") ? bytes : bytes.substr(0, 1000),
-                              "by Raftarium");
+    return contents.ok() && IsUnchangedExport(contents.value());
 }
 
 }  // namespace
@@ -143,7 +131,7 @@ void SpareOtherFiles(std::vector<OutputFile>& files) {
     for (OutputFile& file : files) {
         const fs::file_status status = fs::symlink_status(file.path, error);
         if (!fs::is_symlink(status) &&
-            (!fs::is_regular_file(status) || IsMadeByRaftarium(file.path)))
+            (!fs::is_regular_file(status) || HoldsUnchangedExport(file.path)))
             continue;
         const std::string extension = fs::path(file.path).extension().string();
         const std::string stem = file.path.substr(0, file.path.size() - extension.size());

@@ -17,8 +17,8 @@ struct OutputFile {
     std::string kept_path{};
 };
 
-// Sets `kept_path` wherever a file would follow a symbolic link, or replace a file that does not
-// name Raftarium as its maker. Of several files with one path, only the last remains.
+// Sets `kept_path` wherever a file would follow a symbolic link, or replace a file that is not an
+// unchanged export; see maker_mark.h. Of several files with one path, only the last remains.
 void SpareOtherFiles(std::vector<OutputFile>& files);
 
 // Writes all files or none, and creates their folders. After an error, every existing file is

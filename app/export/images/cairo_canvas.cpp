@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "app/core/scripts/assets.h"
-#include "app/export/images/image.h"
+#include "app/export/images/maker_mark.h"
 #include "app/os/system.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
@@ -244,11 +244,12 @@ void AddPngMetadata(std::string& png) {
     // A pHYs chunk for 300 dpi: 11,811 pixels per metre in x and y, then its CRC.
     constexpr std::string_view kChunk{"\0\0\0\x09pHYs\0\0\x2E\x23\0\0\x2E\x23\x01\x78\xA5\x3F\x76",
                                       21};
-    // A tEXt chunk with `kMakerText`, then its CRC.
-    constexpr std::string_view kMakerChunk{
-        "\0\0\0\x19tEXtComment\0Made by Raftarium\xEB\xDE\x49\x84", 37};
+    // A tEXt chunk, whose CRC `WithChecksum` sets.
+    const std::string text = std::string("Comment") + '\0' + kMakerMark;
+    const std::string mark = std::string(3, '\0') + static_cast<char>(text.size()) + "tEXt" + text +
+                             std::string(4, '\0');
     if (png.size() > kHeaderBytes)
-        png.insert(kHeaderBytes, std::string(kChunk).append(kMakerChunk));
+        png = WithChecksum(png.insert(kHeaderBytes, std::string(kChunk) + mark));
 }
 
 cairo_surface_t* SurfaceOf(const CairoTarget& target, std::string* file) {
@@ -280,8 +281,8 @@ void AddSvgDescription(std::string& file, const CairoTarget& target) {
     if (tag_end == std::string::npos) return;
     file.replace(tag_end, 1,
                  " role=\"img\">\n<title>" + render::EscapeXml(target.title) + "</title>\n<desc>" +
-                     render::EscapeXml(target.description) + "</desc>\n" +
-                     render::kSvgMakerElement);
+                     render::EscapeXml(target.description) + "</desc>");
+    file = WithSvgMakerMark(std::move(file));
 }
 
 }  // namespace
@@ -315,9 +316,11 @@ std::string RenderWithCairo(const CairoTarget& target,
     }
     cairo_surface_destroy(surface);
     if (target.format == CairoFormat::kSvgOfPaths) AddSvgDescription(file, target);
+    // Cairo may compress a PDF's metadata, so the mark is a comment. A deck gets none, because no
+    // script's figure should take its place.
     if (const std::size_t end = file.rfind("startxref");
-        target.format == CairoFormat::kPdf && end != std::string::npos)
-        file.insert(end, kPdfMakerComment);
+        target.format == CairoFormat::kPdf && target.is_figure && end != std::string::npos)
+        file = WithChecksum(file.insert(end, std::string("% ") + kMakerMark + "\n"));
     return file;
 }
 

@@ -18,6 +18,7 @@ struct CairoTarget {
     bool use_serif_font = false;
     std::string title{};
     std::string description{};
+    bool is_figure = true;  // Otherwise it is a deck.
 };
 
 // Returns the contents of a file with the `CairoTarget::area` of each of `pages`. The output is

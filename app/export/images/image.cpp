@@ -33,7 +33,7 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
                  PNG_INTERLACE_NONE, PNG_COMPRESSION_TYPE_DEFAULT, PNG_FILTER_TYPE_DEFAULT);
     png_text comment{};
     std::array<char, 8> key{"Comment"};
-    std::array<char, 64> text{};
+    std::array<char, 80> text{};
     std::snprintf(text.data(), text.size(), "%s", comment_text);
     comment.compression = PNG_TEXT_COMPRESSION_NONE;
     comment.key = key.data();
@@ -64,7 +64,7 @@ Result<std::string> EncodePng(const Image& image, const char* comment_text) {
         info != nullptr && WriteRows(png, info, &file, image, row.data(), comment_text);
     png_destroy_write_struct(&png, &info);
     if (!written) return Error{"libpng ran out of memory"};
-    return file;
+    return WithChecksum(std::move(file));
 }
 
 std::optional<RgbaImage> DecodePng(std::string_view png) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/export/images/maker_mark.h"
 #include "app/os/result.h"
 #include "render/state/export_options.h"
 
@@ -39,11 +40,6 @@ struct Image {
     }
 };
 
-// Each exported file names its maker in its metadata, so that a script may replace it.
-inline constexpr const char* kMakerText = "Made by Raftarium";
-// A PDF has this before its last "startxref" too, since Cairo may compress the metadata.
-inline constexpr const char* kPdfMakerComment = "% Made by Raftarium\n";
-
 // An image with four bytes per pixel: red, green, blue and alpha.
 struct RgbaImage {
     PixelSize size{};
@@ -54,9 +50,9 @@ struct RgbaImage {
 [[nodiscard]] std::optional<RgbaImage> DecodePng(std::string_view png);
 // Returns `image` as an RGB PNG file. It uses compression level 3 without filtering, which is six
 // times faster than the default and barely larger for drawings. `comment_text` is
-// stored as a comment of at most 63 bytes.
+// stored as a comment of at most 79 bytes.
 [[nodiscard]] Result<std::string> EncodePng(const Image& image,
-                                            const char* comment_text = kMakerText);
+                                            const char* comment_text = kMakerMark);
 // Encodes `image` and writes it atomically.
 [[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path);
 

@@ -121,7 +121,7 @@ std::vector<std::string> ArgumentsFor(std::uint32_t fps, VideoFormat format,
         FrameRateModeOption(), "passthrough", "-enc_time_base", "1/" + std::to_string(fps),
         // Some players seek only to key frames, which encoders space by frames instead of by time.
         "-force_key_frames", "expr:gte(t,n_forced*8)", "-metadata",
-        std::string("comment=") + kMakerText};
+        std::string("comment=") + kMakerMark};
     const std::vector<std::string> mp4{
         "-c:v", "libx264", "-preset", "veryfast", "-tune", "animation", "-crf", "22",
         // On these drawings, more references and weighted prediction cost time and gain nothing.

@@ -104,7 +104,7 @@ bool GifWriter::Begin() {
     return header_written && EGifPutExtensionLeader(file_, APPLICATION_EXT_FUNC_CODE) == GIF_OK &&
            EGifPutExtensionBlock(file_, 11, "NETSCAPE2.0") == GIF_OK &&
            EGifPutExtensionBlock(file_, 3, loop_forever_block.data()) == GIF_OK &&
-           EGifPutExtensionTrailer(file_) == GIF_OK && EGifPutComment(file_, kMakerText) == GIF_OK;
+           EGifPutExtensionTrailer(file_) == GIF_OK && EGifPutComment(file_, kMakerMark) == GIF_OK;
 }
 
 ColorCounts GifWriter::ChangedColors(const VideoFrame& frame) const {

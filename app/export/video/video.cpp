@@ -21,6 +21,10 @@ namespace {
 // Identifies the poster and the captions of an earlier export, which may be replaced.
 constexpr const char* kCompanionMark = "Exported with a video by Raftarium";
 
+std::string CompanionMarkWithChecksum() {
+    return raft::ReplaceAll(kMakerMark, "Made by Raftarium", kCompanionMark);
+}
+
 bool UsesFfmpeg(VideoFormat format) {
     return format == VideoFormat::kMp4 || format == VideoFormat::kWebm;
 }
@@ -56,14 +60,14 @@ std::string CuePayload(std::string text) {
 }  // namespace
 
 std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps) {
-    std::string file = std::string("WEBVTT\n\nNOTE ") + kCompanionMark + "\n";
+    std::string file = std::string("WEBVTT\n\nNOTE ") + CompanionMarkWithChecksum() + "\n";
     for (const CaptionCue& cue : cues) {
         const std::string payload = CuePayload(cue.text);
         if (payload.empty()) continue;
         file += "\n" + CueTimeText(cue.begin_frame, fps) + " --> " +
                 CueTimeText(cue.end_frame, fps) + "\n" + payload;
     }
-    return file;
+    return WithChecksum(std::move(file));
 }
 
 // One run through the timeline.
@@ -164,9 +168,11 @@ Result<Done> VideoExport::WriteFiles() {
     }
     const auto bytes = encoder_->finish();
     if (!bytes.ok()) return Error{bytes.error()};
-    const auto poster = EncodePng(main_pass_->renderer->image(), kCompanionMark);
+    const auto poster =
+        EncodePng(main_pass_->renderer->image(), CompanionMarkWithChecksum().c_str());
     if (!poster.ok()) return Error{poster.error()};
-    if (auto written = WriteFileAtomically(path_, bytes.value()); !written.ok()) return written;
+    if (auto written = WriteFileAtomically(path_, WithChecksum(bytes.value())); !written.ok())
+        return written;
     written_ = true;
     warnings_ = main_pass_->renderer->TextWarnings();
     if (!writes_companions_) return Done{};

@@ -439,10 +439,10 @@ constexpr CommandSpec kRenderCommand{
     .description =
         _("Exports an image or a video here when raftarium render (desktop only) runs the script."),
     .example = "render \"logs.pdf --figure logs --width 88.9mm\"",
-    .details =
-        _("See raftarium render --help for the options. Put 'single quotes' around values "
-          "with spaces.\nThe file name may not contain a folder. If a symbolic link, or a file "
-          "that Raftarium did not make,\nalready has that name, it is kept as NAME-kept-1."),
+    .details = _("See raftarium render --help for the options. Put 'single quotes' around values "
+                 "with spaces.\nThe file name may not contain a folder. It replaces only an "
+                 "unchanged figure or video of Raftarium.\nAny other file, or a symbolic link, is "
+                 "kept as NAME-kept-1."),
     .forms = {Form<RenderArguments>()},
 };
 

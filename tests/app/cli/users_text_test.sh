@@ -35,6 +35,9 @@ for script in "slide \"a\"; say \"$long\"" "say \"$long\"" "slide \"$long\"; say
     warns 'begins with "The leader' "$script" slides -o a.pdf
 done
 warns 'begins with "The leader' 'run 10ms' render -o a.gif --size 640x360 --fps 2 --caption "$long"
+warns 'begins with "The leader' 'run 10ms' render -o a.gif --size 640x360 --fps 2 --title "$long"
+warns 'begins with "The leader' "say \"$long\"" render -o a.png --page 1
+warns 'expected' $'# title: a\rcluster 3\rexpect leader S1\r' run
 # shellcheck disable=SC2016  # The dollar signs are LaTeX's.
 warns 'line 1, column 9: \times' 'say "$2 \times f$"' slides -o a.pdf
 warns 'U+3000' 'put x 1　to　S2' run
@@ -52,7 +55,7 @@ if command -v ffmpeg >/dev/null; then
 fi
 for name in "${names[@]}"; do echo "my own $name" >"$name"; done
 echo 'kept earlier' >f-kept-1.svg
-warns 'f.pdf was a link, or a file without' "$script" render
+warns 'f.pdf was a link, or not an' "$script" render
 for name in "${names[@]}"; do
     grep -qx "my own $name" -- *-kept-* || fail "the user's $name is lost"
 done
@@ -61,11 +64,16 @@ listing=$(ls -A)
 is_quiet "$script" render
 [[ $(ls -A) == "$listing" ]] || fail 'rendering again has set files aside'
 
-# A document that includes our figure is not ours.
-{ echo '<svg>'; cat f.svg; echo '</svg>'; } >poster.svg
-{ cat f.pdf; printf '9 0 obj\nendobj\nstartxref\n0\n%%%%EOF\n'; } >annotated.pdf
-warns 'poster-kept-1.svg' 'render "poster.svg"' render
-warns 'annotated-kept-1.pdf' 'render "annotated.pdf"' render
+# An edited export is the user's own, and a deck is not a script's to replace.
+for name in f.svg f.pdf f.png clip.gif; do
+    echo '<!-- edited -->' >>"$name"
+    cp "$name" "../edited-$name"
+done
+errors 'say "a"' slides -o deck.pdf
+warns 'deck-kept-1.pdf' "$script; render \"deck.pdf\"" render
+for name in f-kept-3.svg f-kept-2.pdf f-kept-2.png clip-kept-2.gif; do
+    cmp -s "$name" "../edited-${name/-kept-?/}" || fail "the edit in $name is lost"
+done
 
 cp f.svg ../outside.svg
 if ln -s ../outside.svg link.svg && ln -s ../absent.svg dangling.svg && [[ -L link.svg ]]; then
