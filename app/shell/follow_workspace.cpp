@@ -122,7 +122,8 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
         if (!workspace.MarkIntroduced())
             IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
-    ShowWarnings(workspace.TakeWarnings(), ui);
+    // A run that is restored may be behind another screen.
+    if (workspace.place().screen == views::Screen::kRun) ShowWarnings(workspace.TakeWarnings(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
     EndUnfitModes(workspace);

@@ -237,7 +237,6 @@ void MainLoop::OpenDroppedFiles() {
         }
     }
     if (run_paths.empty()) return;
-    workspace_.OpenScreen(views::Screen::kRun);
     workspace_.OpenDropped(run_paths, ui_.progress);
 }
 

@@ -70,11 +70,12 @@ bool ReadWholeNumber(const JsonValue& value, std::uint64_t& number) {
 }
 
 bool IsName(const JsonValue& value) {
-    return value.is_string() || value.is_number_integer();
+    return value.is_string() || value.is_number();
 }
 
 std::string ServerNameOf(const JsonValue& value) {
-    const std::string name = PlainValue(value);
+    std::string name = PlainValue(value);
+    if (value.is_number() && name.ends_with(".0")) name.resize(name.size() - 2);
     const bool is_numeric = name.find_first_not_of("0123456789") == std::string::npos;
     return is_numeric && !name.empty() && name.size() <= 2 ? "S" + name : name;
 }
@@ -120,17 +121,19 @@ bool MeansNoVote(const JsonValue& value) {
            PositionAmong(value, {"", "-1", "none", "null", "nil"});
 }
 
-// Returns `value` with the keys of an object in lower case, which Go prints with a capital.
+// Returns `value` with keys such as "Term", as Go prints them, in lower case.
 JsonValue WithLowerCaseKeys(JsonValue value) {
-    const auto has_capital = [](const auto& member) {
-        return member.first != ToLower(member.first);
-    };
     auto* const members = value.get_ptr<JsonValue::object_t*>();
-    if (members == nullptr || std::ranges::none_of(*members, has_capital)) return value;
-    JsonValue::object_t lowered;
-    for (auto& [key, member] : *members)
-        lowered[members->contains(ToLower(key)) ? key : ToLower(key)] = std::move(member);
-    return lowered;
+    if (members == nullptr) return value;
+    // Capitals sort first, so a key that is put back comes after the loop's end.
+    for (auto it = members->begin(); it != members->end() && it->first < "a";) {
+        const std::string lower = ToLower(it->first);
+        const auto member = it++;
+        if (lower < "a" || members->contains(lower)) continue;
+        (*members)[lower] = std::move(member->second);
+        members->erase(member);
+    }
+    return value;
 }
 
 // Returns the first value of the enumeration, among `count`, whose name is `value`.
@@ -197,13 +200,13 @@ bool ReadTraceGroups(const JsonValue& value, std::vector<std::vector<std::string
 MsgId ReadStateKey(std::string_view key, const JsonValue& value, TraceLine& line) {
     using enum TraceEventKind;
     if (key == "server" && !value.is_null()) {
-        if (!IsName(value)) return _("a name or an integer");
+        if (!IsName(value)) return _("a name or a number");
         line.server = ServerNameOf(value);
     }
     if (key == "instance") line.instance_id = PlainValue(value);
     if (key == "command") line.command = CommandOfValue(value);
     if (key == "vote") {
-        if (!IsName(value) && !value.is_null()) return _("a name, an integer or null");
+        if (!IsName(value) && !value.is_null()) return _("a name, a number or null");
         line.voted_for = MeansNoVote(value) ? "" : ServerNameOf(value);
     }
     if (key == "role" && value.is_number_unsigned()) {
@@ -288,8 +291,9 @@ bool TraceLine::Uses(std::string_view key) const {
 
 bool LooksLikeTraceLine(std::string_view line, bool in_trace) {
     // An object that is spread over several lines must be reported too.
-    if (!HasSubstring(line, "{")) return EqualsIgnoreCase(Trim(line).substr(0, 9), "\"server\":");
-    const std::string text = ToLower(line);
+    if (!HasSubstring(line, "{")) return Trim(line).starts_with("\"server\":");
+    // Go prints its fields with capitals, but a program's other output may have such keys too.
+    const std::string text = HasSubstring(line, "\"At\"") ? ToLower(line) : std::string(line);
     const auto has = [&](auto... parts) { return ((text.find(parts) != text.npos) || ...); };
     if (has("\"server\"") && has("\"at\"", "\"role\"", "\"commit\"", "\"vote\"")) return true;
     // Within a trace, a line with a misspelled key must be reported rather than taken for output.

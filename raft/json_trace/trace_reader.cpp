@@ -114,13 +114,13 @@ void TraceReader::EndFile() {
             FormatText(_("{sentence} ({n} lines were skipped)"),
                        {{"sentence", file_.first_error}, {"n", file_.invalid_line_count}}));
     } else if (!file_.is_in_trace) {
-        result_.warnings.push_back(
-            FormatText(_("{file}: {sentence}"),
-                       {{"file", files_.back()},
-                        {"sentence", file_.early_line_count > 0
-                                         ? kHowTraceBegins
-                                         : _("no line was recognized; print one JSON object per "
-                                             "line, with its keys in double quotes")}}));
+        result_.warnings.push_back(FormatText(
+            _("{file}: {sentence}"),
+            {{"file", files_.back()},
+             {"sentence", file_.early_line_count > 0
+                              ? kHowTraceBegins
+                              : _("no line was recognized; print one JSON object per "
+                                  "line, with its keys in lower case and in double quotes")}}));
     }
 }
 
@@ -175,11 +175,13 @@ void TraceReader::ReadLine(std::string_view text) {
         error = ReadTraceLine(text, file_.line_number);
     if (ReportsFailure(Trim(text))) ReadTestOutput(Trim(text), file_.line_number);
     if (!error.empty()) {
-        NoteInvalidLine(is_too_long
-                            ? FormatText(_("this line is longer than {most} MB; print one object "
-                                           "per line, and use \"from\" for a long log"),
-                                         {{"most", kTraceLineMax >> 20U}})
-                            : error);
+        NoteInvalidLine(
+            is_too_long
+                ? FormatText(
+                      _("this line is longer than {most} MB; print one object per line, and use "
+                        "\"from\" for a long log (a file that is one array may have 64 MB)"),
+                      {{"most", kTraceLineMax >> 20U}})
+                : error);
     } else if (!std::exchange(file_.is_in_trace, true) && file_.early_line_count > 0) {
         run_.builder.Ignore(kHowTraceBegins,
                             {.line_number = file_.first_early_line,

@@ -74,6 +74,15 @@ MsgId WhyQueryIsUnavailable(const View& view, const Intent& query) {
                           : _("this is unavailable during a lesson; use it in the sandbox");
 }
 
+// A query such as "why not leader?" may be typed as a question.
+std::string_view WithoutQuestionMark(std::string_view line) {
+    if (!raft::ToLower(line).starts_with("why ")) return line;
+    for (const std::string_view mark : {"?", "？"}) {
+        if (line.ends_with(mark)) line.remove_suffix(mark.size());
+    }
+    return line;
+}
+
 // Returns the command for a write as the screen spells it, such as "x = 3" or "Write x = 3 to S1".
 // Returns any other line as it is.
 std::string WithWriteAsCommand(const View& view, std::string_view line) {
@@ -98,9 +107,10 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
     const NamesInScope scope(view);
     // A command that is well-formed as it was typed means the same as in a script.
     raft::LocalizedText warning = sim::WarningAbout(typed_text, scope.parse_context());
-    const std::string text = warning.empty()
-                                 ? WithWriteAsCommand(view, sim::WithPlainSpaces(typed_text))
-                                 : std::string(typed_text);
+    const std::string text =
+        warning.empty()
+            ? WithWriteAsCommand(view, sim::WithPlainSpaces(WithoutQuestionMark(typed_text)))
+            : std::string(typed_text);
     sim::TokenReader reader(text, scope.parse_context());
     const std::size_t command_offset = reader.Offset();
     const sim::CommandSpec* const spec = sim::FindCommand(reader.TakeAnyWord());

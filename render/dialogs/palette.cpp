@@ -93,7 +93,8 @@ class PaletteRows {
         const std::vector<SearchResult>& results = SearchResults(view_, text_);
         const bool is_search =
             !typed.is_unavailable && !results.empty() && IsSearchFor(results.front());
-        if (typed.error && rows_.empty() && has_keyword_ && !is_search) AddError(*typed.error);
+        if (typed.error && rows_.empty() && (has_keyword_ || ResemblesKeyword()) && !is_search)
+            AddError(*typed.error);
         AddPlaces();
         for (const SearchResult& result : results) {
             if (named_action == nullptr || result.action != named_action) AddResult(result);
@@ -184,6 +185,13 @@ class PaletteRows {
         };
         return (is_faq || result.action != nullptr) &&
                (is_in_title(view_.ui.settings.language) || is_in_title(Language::kEnglish));
+    }
+
+    // Whether the first word is a keyword in full-width letters, or the like.
+    [[nodiscard]] bool ResemblesKeyword() const {
+        return std::ranges::any_of(raft::sim::SuspectsIn(plain_text_), [](const auto& suspect) {
+            return raft::sim::FindCommand(FirstWord(suspect.corrected_line)) != nullptr;
+        });
     }
 
     void AddError(const raft::sim::SyntaxError& error) {

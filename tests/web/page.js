@@ -1995,6 +1995,39 @@ for (const host of ['127.0.0.1', 'plain.test']) {
   });
 }
 
+testAll('the state editor takes a table from its button, or from a paste without keys', async () => {
+  await visit('#open=sandbox', {still: true});
+  await palette('state editor');
+  await waitForText('Type each log');
+  const press = () => run(() => [...document.querySelectorAll('button')].find(one => one.textContent === 'Paste a table').click());
+  await run(() => Object.defineProperty(navigator, 'clipboard', {configurable: true, value: {readText: async () => 'Figure 7\nP1 1 2\nP2 1'}}));
+  await press();
+  await waitForText('these servers: P1, P2. Skipped line 1');
+  await run(() => { navigator.clipboard.readText = () => Promise.reject(new DOMException('denied')); });
+  await press();
+  await waitForText('cannot be read');
+  await run(() => document.dispatchEvent(
+      Object.assign(new Event('paste'), {clipboardData: {getData: () => 'A\t1\nB\t1'}})));
+  await waitForText('these servers: A, B.');
+});
+
+testAll('a download has no folder, whatever name is typed', async () => {
+  await visit(kMoment, {still: true});
+  await run(() => { window.download = file => { window.saved = file; }; });
+  await palette('export a figure');
+  await waitInPage('the dialog', () => dialog.open);
+  for (const [typed, wanted] of [['notes/week 3', 'notes-week 3.svg'], ['../x', 'x.svg']]) {
+    await run(text => {
+      const field = dialog.querySelector('input[data-key$=" File"]');
+      field.value = text;
+      field.dispatchEvent(new Event('input', {bubbles: true}));
+    }, typed);
+    await waitForIdle();
+    await run(() => dialog.querySelector('button[data-key$=" Save"]').click());
+    await waitInPage(wanted, file => window.saved === file, wanted);
+  }
+});
+
 if (name === 'chromium') {
   testAll('Copy image puts a screenshot or a figure on the clipboard, or says that it failed', async () => {
     const waitForImage = width => waitInPage(`an image of width ${width}`, async wanted => {

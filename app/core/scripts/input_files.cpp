@@ -53,9 +53,14 @@ Result<Input> ScriptInput(const std::string& path, std::string text) {
             raft::FormatText(_("{path} is empty; expected a script with one command per line"),
                              {{"path", ShownPath(path)}})};
     }
+    // With the line ends of an old Mac, one comment would swallow the whole script.
+    if (!raft::HasSubstring(raft::Trim(text), "\n")) std::ranges::replace(text, '\r', '\n');
     if (const std::size_t line = FirstNonTextLine(text)) {
         return Error{raft::FormatText(
-            _("{path}: line {line} is not UTF-8 text; if this is a script, save it as UTF-8"),
+            raft::FindInvalidUtf8(text)
+                ? _("{path}: line {line} is not UTF-8 text; if this is a script, save it as UTF-8")
+                : _("{path}: line {line} has a control character; remove it, or save the script as "
+                    "UTF-8"),
             {{"path", ShownPath(path)}, {"line", line}})};
     }
     return Input(std::move(text));

@@ -173,7 +173,7 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
 std::vector<raft::LocalizedText> WarningsAbout(const raft::sim::Script& script,
                                                const std::string& source, std::string_view text) {
     std::vector<raft::LocalizedText> warnings = script.warnings;
-    if (auto misplaced = raft::course::WarningAboutHeader(text, script); !misplaced.empty())
+    if (auto misplaced = raft::course::WarningAboutHeader(text); !misplaced.empty())
         warnings.push_back(std::move(misplaced));
     for (raft::LocalizedText& warning : warnings) {
         warning = raft::FormatText(_("{source}: {sentence}"),

@@ -156,10 +156,10 @@ Scenario ReadScenario(std::string id, std::string_view text) {
         }
         return false;
     };
-    while (!text.empty()) {
+    for (text = WithoutIndent(text); !text.empty();) {
         const std::string_view line = WithoutIndent(TakeUpTo(text, '\n'));
-        if (!line.empty() && !line.starts_with('#')) break;
-        const std::string_view comment = Trim(line.substr(line.empty() ? 0 : 1));
+        if (!line.starts_with('#')) break;
+        const std::string_view comment = Trim(line.substr(1));
         if (parse_translated_field(comment) || TakeField(comment, scenario)) continue;
         if (comment.empty())
             description = nullptr;  // What follows is for the reader of the script.
@@ -175,15 +175,16 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     return scenario;
 }
 
-LocalizedText WarningAboutHeader(std::string_view text, const sim::Script& script) {
-    if (script.lines.empty()) return {};
+LocalizedText WarningAboutHeader(std::string_view text) {
+    const Scenario header = ReadScenario("", text);
     for (int number = 1; !text.empty(); ++number) {
         const std::string_view line = TakeUpTo(text, '\n');
-        if (number > script.lines.front().line_number &&
-            (AfterWord("# title:", line) || AfterWord("# lesson:", line))) {
-            return FormatText(_("line {line}: this header line is ignored; move it above the first "
-                                "command"),
-                              {{"line", number}});
+        const std::string lesson = AfterWord("# lesson:", line).value_or("");
+        if ((header.title.english().empty() && !AfterWord("# title:", line).value_or("").empty()) ||
+            (header.lesson_number.empty() && SplitWords(lesson).size() == 1)) {
+            return FormatText(
+                _("line {line}: this header line is ignored; move it to the top of the script"),
+                {{"line", number}});
         }
     }
     return {};

@@ -110,9 +110,9 @@ constexpr std::string_view kFinalLessonId = "your-raft";
 
 // Parses the header comments. The title defaults to `id`. `text` must outlive the result.
 [[nodiscard]] Scenario ReadScenario(std::string id, std::string_view text);
-// Names a title or a lesson's number that follows a command, and is therefore only a comment.
-// Returns an empty text if there is none. `script` was parsed from `text`.
-[[nodiscard]] LocalizedText WarningAboutHeader(std::string_view text, const sim::Script& script);
+// Names a title or a lesson's number that the header lacks, because it follows a command or a blank
+// line. Returns an empty text if there is none.
+[[nodiscard]] LocalizedText WarningAboutHeader(std::string_view text);
 // Returns the kind of run for `script`, whose parsed header is `scenario`.
 [[nodiscard]] RunKind RunKindOf(const Scenario& scenario, const sim::Script& script);
 // Returns a header comment for each language: "# title: ...", "# title-zh: ...".

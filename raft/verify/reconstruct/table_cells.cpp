@@ -2,6 +2,7 @@
 #include "raft/verify/reconstruct/table_cells.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "raft/base/text.h"
@@ -39,12 +40,17 @@ std::string WithoutLatex(std::string_view line) {
             const std::string_view name(line.begin(),
                                         std::ranges::find_if_not(line, IsAsciiLetter));
             if (line.starts_with('_')) text += '_';
+            if ((name.empty() && !line.starts_with('_')) || name.ends_with("quad")) text += ' ';
+            // Such a cell cannot be an entry, since it has several indexes.
+            if (name == "multicolumn" && !line.starts_with("multicolumn{1}"))
+                text += "\\multicolumn ";
             line.remove_prefix(std::min(std::max<std::size_t>(name.size(), 1), line.size()));
             if (name == "leftarrow" || name == "gets") text += "←";
             const auto* const command =
                 std::ranges::find(kCommands, name, &std::pair<std::string_view, int>::first);
             DropLatexArguments(line, command != std::end(kCommands) ? command->second : 0);
-        } else if (!HasSubstring("${}_", {&c, 1})) {
+        } else if (!HasSubstring("${}", {&c, 1}) &&
+                   (c != '_' || text.empty() || !IsAsciiLetter(text.back()))) {
             text += c == '~' ? ' ' : c;
         }
     }
@@ -60,7 +66,8 @@ std::string WithPlainCharacters(std::string_view line) {
             plain += is_upright ? '|' : '+';
         } else if (code == 0x27E8 || code == 0x27E9) {  // The angle brackets of a sequence.
             plain += code == 0x27E8 ? '[' : ']';
-        } else if (code >= 0x2080 && code <= 0x2089) {  // A subscript digit.
+        } else if (code >= 0x2080 && code <= 0x2089 && !plain.empty() &&
+                   IsAsciiLetter(plain.back())) {  // S₁.
             plain += static_cast<char>('0' + (code - 0x2080));
         } else {
             plain += bytes;
@@ -136,15 +143,18 @@ PastedLine SplitPastedLine(std::string_view text, bool is_latex) {
 }
 
 void DropBlankColumns(std::vector<PastedLine>& lines) {
-    const auto begins_blank = [](const PastedLine& line) { return line.cells.front().empty(); };
-    const auto is_indented = [&](const PastedLine& line) {
-        return begins_blank(line) || line.cells.size() == 1;  // A title may be further left.
+    const auto indent_of = [](const PastedLine& line) {
+        return std::ranges::find_if_not(line.cells, &std::string::empty) - line.cells.begin();
     };
-    while (std::ranges::any_of(lines, begins_blank) && std::ranges::all_of(lines, is_indented)) {
-        for (PastedLine& line : lines) {
-            if (begins_blank(line)) line.cells.erase(line.cells.begin());
-        }
+    std::ptrdiff_t indent = PTRDIFF_MAX;
+    for (const PastedLine& line : lines) {
+        // A title may be further left.
+        if (std::ssize(line.cells) > indent_of(line) + 1)
+            indent = std::min(indent, indent_of(line));
     }
+    for (PastedLine& line : lines)
+        line.cells.erase(line.cells.begin(),
+                         line.cells.begin() + std::min(indent, indent_of(line)));
 }
 
 }  // namespace

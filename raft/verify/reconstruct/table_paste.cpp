@@ -22,6 +22,9 @@ namespace {
 
 using namespace table_words;  // NOLINT(google-build-using-namespace)
 
+constexpr MsgId kMayBeNoServer =
+    _("It may be a title or the indexes. Leave it out or, if it is a server, put its log in [ ].");
+
 // Whether there are at least two `numbers`, each one more than the last.
 bool CountsUp(const std::vector<Index>& numbers) {
     const auto breaks_count = [](Index a, Index b) { return b != a + 1; };
@@ -109,7 +112,7 @@ std::vector<PastedRow> PastedRowsOf(std::string_view text) {
         const auto is_state = [](const std::string& word) {
             return RoleOfWord(word) || ColumnOfWord(word) || MeansCrashed(word);
         };
-        if (name.size() > 1 && !IsLabel(Join(name, " "), _("First index")))
+        if (name.size() > 1 && !MeansFirstIndex(Join(name, " ")))
             name = {name.begin(), std::find_if(name.begin() + 1, name.end(), is_state)};
         row.name = Trim(Join(name, " "), " :");
         row.rest.assign(name.end(), words.end());
@@ -196,13 +199,18 @@ class PastedTableReader {
         if (row.name.empty()) return false;
         const auto stem = stem_counts_.find(StemOfName(row.name));
         const bool is_numbered = StemOfName(row.name) != BareWord(row.name);
-        return RoleOfWord(StemOfName(row.words[0])) ||
+        const bool has_role = row.words.size() > 2 && RoleOfWord(row.words[1]) &&
+                              IsEntryWord(row.words[2]);  // "old leader 1"
+        return has_role || RoleOfWord(StemOfName(row.words[0])) ||
+               IsAmong(row.name, "l primary master") ||
                (is_numbered && stem != stem_counts_.end() && stem->second > 1);
     }
 
     // Whether it has the indexes, or names the columns.
     [[nodiscard]] bool IsHeading(const PastedRow& row) const {
         if (IsSurelyServer(row) || (row.numbers.size() > 1 && !CountsUp(row.numbers))) return false;
+        if (!row.name.empty() && IsAmong(row.name, kTitleNouns) && !read_rows_.empty())
+            return false;
         const auto is_index = [](const std::string& word) { return IsAmong(word, kIndexNouns); };
         if (row.numbers.size() < 2) {
             const auto is_title = [](const std::string& cell) {
@@ -214,7 +222,8 @@ class PastedTableReader {
         const bool is_above_names = IsAmong(row.words[0], kServerNouns) && rows_.size() > 1;
         return std::ranges::any_of(row.words, is_index) || is_above_names ||
                row.cells.front().empty() ||
-               (row.name.empty() ? has_names_ : has_series_ && read_rows_.empty());
+               (row.name.empty() ? has_names_
+                                 : has_series_ && read_rows_.empty() && row.numbers[0] == 1);
     }
 
     // Whether it is a title, a caption or a remark.
@@ -222,7 +231,7 @@ class PastedTableReader {
         const auto entry_count = std::ranges::count_if(row.rest, IsEntryWord);
         if (row.name.empty())
             return entry_count == 0 || (has_names_ && entry_count == 1 && row.cells.size() == 1);
-        if (IsAmong(StemOfName(row.words[0]), kTitleNouns) && row.cells.size() == 1) return true;
+        if (IsAmong(StemOfName(row.words[0]), kTitleNouns)) return true;
         TableRow state;
         ReadRowWords(row.rest, state);
         const CellWords log = SplitEntries(state[TableColumn::kLog]);
@@ -242,27 +251,50 @@ class PastedTableReader {
         return log.empty() && (has_series_ || read_rows_.empty() || row.follows_blank_line);
     }
 
+    // Returns why `row` shows that the table cannot be read as one server in each row; or nothing.
+    [[nodiscard]] LocalizedText WhyLayoutIsUnclear(const PastedRow& row) const {
+        // A spreadsheet puts quotes around such a cell.
+        if (row.has_columns && row.cells.back().starts_with('"'))
+            return _("It has a cell of several lines. Keep only the term, or write term:command.");
+        if (!read_rows_.empty() || row.words.size() < 2) return {};
+        const auto names_server = [](const std::string& name) {
+            const std::string stem = StemOfName(name);
+            return stem != BareWord(name) &&
+                   (stem == "s" || RoleOfWord(stem) || IsAmong(stem, kServerNouns));
+        };
+        const CellWords& titles = row.cells.size() > 1 ? row.cells : row.words;
+        if (titles.size() > 2 ? std::all_of(titles.begin() + 1, titles.end(), names_server)
+                              : std::ranges::all_of(titles, names_server))
+            return _("Its servers are columns. Transpose the table, so that each has a row.");
+        const auto is_state = [](const std::string& word) {
+            return ColumnOfWord(word).value_or(TableColumn::kLog) != TableColumn::kLog;
+        };
+        const auto is_heading = [](const std::string& word) {
+            return ColumnOfWord(word) || NumberOfWord(word) || IsAmong(word, kServerNouns) ||
+                   IsAmong(word, kIndexNouns) || IsAmong(word, "role state");
+        };
+        const bool has_log_and_state =
+            std::ranges::any_of(row.words, is_state) &&
+            (row.numbers.size() > 1 ||
+             std::ranges::count(row.words, TableColumn::kLog, ColumnOfWord) > 0);
+        if (row.cells.size() == 1 && !IsSurelyServer(row) && has_log_and_state &&
+            std::ranges::all_of(row.words, is_heading) && !row.has_brackets())
+            return _(
+                "Spaces do not show where its columns end. Separate them with tabs or |, or keep "
+                "only the logs.");
+        return {};
+    }
+
     // Returns why the table is refused because of `row`; usually nothing.
     LocalizedText ReadLine(const PastedRow& row) {
-        if (!is_finished_ && IsLabel(row.name, _("First index"))) {
+        if (!is_finished_ && MeansFirstIndex(row.name)) {
             table_.first_index = Join(row.rest, " ");
             index_row_ = &row;
             return {};
         }
-        const auto names_server = [](const std::string& cell) {
-            const std::string stem = StemOfName(cell);
-            return RoleOfWord(stem) ||
-                   (IsDigit(cell.back()) && (stem == "s" || IsAmong(stem, kServerNouns)));
-        };
-        const auto server_count = std::ranges::count_if(row.cells, [&](const std::string& cell) {
-            return !cell.empty() && names_server(cell);
-        });
-        if (row.has_columns && server_count > 1 && read_rows_.empty() && row.numbers.size() < 2 &&
-            !RoleOfWord(row.cells[1]))
-            return _("Its servers are columns. Transpose the table, so that each has a row.");
-        // A spreadsheet puts quotes around such a cell.
-        if (!is_finished_ && row.has_columns && row.cells.back().starts_with('"'))
-            return _("It has a cell of several lines. Keep only the term, or write term:command.");
+        if (!is_finished_) {
+            if (LocalizedText reason = WhyLayoutIsUnclear(row); !reason.empty()) return reason;
+        }
         if (!is_finished_ && IsHeading(row)) {
             skipped_rows_.push_back(&row);
             return ReadHeading(row);
@@ -275,6 +307,11 @@ class PastedTableReader {
         }
         if (table_.rows.size() == kTableRowsMax)
             return FormatText(_("A table has at most {most} servers."), {{"most", kTableRowsMax}});
+        const bool follows_heading = index_row_ != nullptr && read_rows_.empty();
+        const bool is_stray =
+            IsAmong(row.name, kIndexNouns) ||
+            (has_series_ && !IsSurelyServer(row) && !row.name.empty() && !follows_heading);
+        if (is_stray && !row.has_brackets()) return kMayBeNoServer;
         read_rows_.push_back(&row);
         return ReadServerRow(row, table_.rows.emplace_back());
     }
@@ -324,7 +361,7 @@ class PastedTableReader {
             const std::string heading = i < columns_.size() ? columns_[i] : "";
             const CellWords heading_words = SplitEntries(heading);
             const auto column =
-                heading.empty() ? TableColumn::kLog : ColumnOfWord(heading_words[0]);
+                heading_words.empty() ? TableColumn::kLog : ColumnOfWord(heading_words[0]);
             CellWords words = WordsOfCell(pasted.cells[i]);
             if (const std::string bare = BareWord(heading); !bare.empty() && IsDigit(bare.back())) {
                 if (std::ranges::count_if(words, IsEntryWord) > 1)
@@ -409,12 +446,14 @@ class PastedTableReader {
                 "of its server.");
         }
         const bool may_be_title = first.numbers.size() == 1 && first.cells.size() == 1;
+        const auto has_log = [](const PastedRow* row) { return row->numbers.size() > 1; };
+        if (may_be_title && read_rows_.size() > 1 &&
+            std::all_of(read_rows_.begin() + 1, read_rows_.end(), has_log))
+            return kMayBeNoServer;
         if (first.name.empty() || read_rows_.size() == 1 || !(may_be_title || may_be_indexes) ||
             first.numbers.back() <= other_terms_max + (may_be_indexes ? 1 : 0))
             return {};
-        return _(
-            "It may be a title or the indexes. Leave it out or, if it is a server, put its log "
-            "in [ ].");
+        return kMayBeNoServer;
     }
 
     [[nodiscard]] static PasteResult Refused(const PastedLine& line, const LocalizedText& reason) {

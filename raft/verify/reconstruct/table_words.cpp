@@ -16,32 +16,26 @@ bool IsAmong(std::string_view word, std::string_view list) {
     return std::ranges::count(SplitWords(list), BareWord(word)) > 0;
 }
 
-bool IsLabel(std::string_view word, const MsgId& label) {
-    for (std::size_t i = 0; i < Languages().size(); ++i) {
-        if (EqualsIgnoreCase(BareWord(word), label.In(static_cast<Language>(i)))) return true;
-    }
-    return false;
+bool MeansFirstIndex(std::string_view name) {
+    return BareWord(name) == "first index" || BareWord(name) == "起始索引";
 }
 
 std::optional<Role> RoleOfWord(std::string_view word) {
-    if (IsLabel(word, _("Leader"))) return Role::kLeader;
-    if (IsLabel(word, _("Candidate"))) return Role::kCandidate;
-    if (IsLabel(word, _("Follower"))) return Role::kFollower;
+    if (IsAmong(word, "leader 领导者")) return Role::kLeader;
+    if (IsAmong(word, "candidate 候选人")) return Role::kCandidate;
+    if (IsAmong(word, "follower 跟随者")) return Role::kFollower;
     return std::nullopt;
 }
 
 bool MeansCrashed(std::string_view word) {
-    return IsLabel(word, _("Crashed")) || BareWord(word) == "down";
+    return IsAmong(word, "crashed down 已崩溃");
 }
 
 std::optional<TableColumn> ColumnOfWord(std::string_view word) {
     const std::string joined = ReplaceAll(ReplaceAll(std::string(word), " ", ""), "_", "");
-    if (IsLabel(word, _("Term")) || IsAmong(joined, "currentterm 当前任期"))
-        return TableColumn::kTerm;
-    if (IsLabel(word, _("Vote")) || IsAmong(joined, "votedfor")) return TableColumn::kVote;
-    if (IsLabel(word, _("Commit", "a column with commitIndex")) ||
-        IsAmong(joined, "commitindex 提交索引"))
-        return TableColumn::kCommit;
+    if (IsAmong(joined, "term currentterm 任期 当前任期")) return TableColumn::kTerm;
+    if (IsAmong(joined, "vote votedfor 投票")) return TableColumn::kVote;
+    if (IsAmong(joined, "commit commitindex 提交 提交索引")) return TableColumn::kCommit;
     return IsAmong(word, kLogNouns) ? std::optional(TableColumn::kLog) : std::nullopt;
 }
 
@@ -58,7 +52,10 @@ CellWords WordsOfCell(std::string_view cell) {
     CellWords words;
     for (const std::string& word : SplitEntries(cell)) {
         const std::size_t sign = word.find_first_of(":=");
-        if (word == "->" || word == "<-" || word == "←") continue;
+        // An arrow may follow a name or point at a role, but the 3 of "1:x ← 3" is no entry.
+        const bool follows_command =
+            !words.empty() && IsEntryWord(words.back()) && HasSubstring(words.back(), ":");
+        if ((word == "->" || word == "<-" || word == "←") && !follows_command) continue;
         const bool ends_name = sign != std::string::npos && words.size() == 1 &&
                                !IsDigit(words[0].back()) && !words[0].ends_with(':') &&
                                NumberOfWord(word.substr(sign + 1));
@@ -85,7 +82,7 @@ std::string StemOfName(std::string_view name) {
 
 std::string EntryOfWord(std::string_view word) {
     if (IsAmong(word, kEmptyWords)) return "_";
-    std::string_view term = Trim(word.substr(ToLower(word.front()) == 't' ? 1 : 0), "()");
+    std::string_view term = word.substr(ToLower(word.front()) == 't' ? 1 : 0);
     if (term.ends_with(".0") || term.ends_with('.')) term = term.substr(0, term.rfind('.'));
     return std::string(NumberOfWord(term) ? term : word);
 }

@@ -37,9 +37,8 @@ constexpr const char* kLeader = "{'at':0.1,'server':0,'term':1,'role':'leader'}"
 TEST_CASE("trace layout: a value of another shape is an error, which the replay names too") {
     for (const std::string keys :
          {"'server':1,'log':[[1,1,'x=1']]", "'server':1,'log':[{'term':1}]",
-          "'server':[1],'term':1", "'server':1.5,'term':1", "'server':1,'vote':true",
-          "'members':[[0],[1]]", "'verdict':true",
-          "'server':1,'send':{'id':1,'to':[0],'type':'PreVote'}"}) {
+          "'server':[1],'term':1", "'server':1,'vote':true", "'members':[[0],[1]]",
+          "'verdict':true", "'server':1,'send':{'id':1,'to':[0],'type':'PreVote'}"}) {
         const Trace trace = Read(kLeader + ("\n{'at':0.2," + keys) + "}\n", "out");
         INFO(keys, "\n", WarningsOf(trace));
         CHECK(trace.has_unchecked_input);
@@ -58,6 +57,15 @@ TEST_CASE("trace layout: other layouts and encodings are named") {
     CHECK(HasSubstring(WarningsOf(Read("{'at':0,'server':'Z\xFCrich','term':1}")), "as UTF-8"));
     CHECK(HasSubstring(WarningsOf(Read("{'at':0,'server':0,'term':1,'log':[[1,1],[2,1]]}")),
                        "begins with its index"));
+}
+
+TEST_CASE("trace layout: other JSON between the lines is not a part of the trace") {
+    const Trace trace =
+        Read(kLeader + std::string("\ncfg {'Test':'A'}\nDEBUG {'Term':1,'Role':'Leader'}\n") +
+             "{'at':0.2,'server':1.0,'term':1,'role':'leader'}");
+    CHECK(trace.HasFailure());
+    CHECK(trace.warnings.empty());
+    CHECK(trace.runs.at(0).server_names == std::vector<std::string>{"S1", "S0"});
 }
 
 TEST_CASE("trace layout: a vote for an unknown name gets a warning") {
@@ -97,6 +105,7 @@ TEST_CASE(
             std::string object = "{'at':" + std::to_string(clock) + fraction + state;
             object = ReplaceAll(object, "null", one_of({"null", "-1", "'None'", "''"}));
             object = ReplaceAll(object, "'server':", one_of({"'server' : ", "'Server':"}));
+            if (HasSubstring(object, "Server")) object = ReplaceAll(object, "'at'", "'At'");
             object = ReplaceAll(object, "leader", one_of({"Leader", "LEADER"}));
             objects.push_back(is_array
                                   ? ReplaceAll(object, ",'", one_of({",'", ",\n  '"}))

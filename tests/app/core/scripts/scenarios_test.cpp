@@ -260,8 +260,9 @@ TEST_CASE("scenarios: a script's header comments give its title, topics and desc
 }
 
 TEST_CASE("scenarios: a header line is read in any case and spacing, or gets a warning") {
-    for (const std::string header : {"# Title: Hello", "#TITLE：Hello", "\n  # title : Hello\r",
-                                     "#\u00A0title:\u3000Hello", "# about: A\n\n# title: Hello"}) {
+    for (const std::string header :
+         {"# Title: Hello", "#TITLE：Hello", "\n  # title : Hello\r", "#\u00A0title:\u3000Hello",
+          "# title: Hello\n\n# Title: no\nseed 1\n# Lesson: a leader can fail"}) {
         const auto loaded = core::LoadScriptText("a.raft", header + "\ncluster 3\n");
         CHECK_MESSAGE(loaded.value().title.english() == "Hello", header);
         CHECK(loaded.value().warnings.empty());

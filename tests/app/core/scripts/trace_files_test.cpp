@@ -87,7 +87,8 @@ TEST_CASE("trace files: dropped files without a trace change nothing") {
     workspace.FinishWork();
     CHECK(workspace.run().cluster().servers().size() == 5);
     CHECK(workspace.run().document().notice().text.english().ends_with(
-        "a.log: no line was recognized; print one JSON object per line, with its keys in double "
+        "a.log: no line was recognized; print one JSON object per line, with its keys in lower "
+        "case and in double "
         "quotes"));
 }
 

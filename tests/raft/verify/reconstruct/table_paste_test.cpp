@@ -91,7 +91,13 @@ TEST_CASE("paste: headings give the first index, holes and other columns") {
     CheckAccepted("1 2 3 log index\nleader for term 8 1 1 4\n(a) 1 1\n(b) 1",
                   "leader|1 1 4|8|||L; (a)|1 1; (b)|1");
     CheckAccepted("Rechner\t1.\t2.\nR1\t1\t1\nR2\t1", "R1|1 1; R2|1");
-    CheckAccepted("Peer 1 2 3\npeer0 9 9\npeer1 (9, 10)", "peer0|9 9; peer1|9 10");
+    CheckAccepted("Figure\t7\nS1\t1\t1\nS2\t1\ncommitIndex\t2\t3", "S1|1 1; S2|1");
+    CheckAccepted("L 1 2 3\nF1 1 2\nF2 1", "L|1 2 3; F1|1 2; F2|1");
+    CheckAccepted("Server,Log,[]\nS1,1,1\nS2,1,1", "S1|1 1; S2|1 1");
+    CheckAccepted("$S_1$ & 1\\;2 \\\\\n$S_2$ & 1 \\\\", "S1|1 2; S2|1");
+    CheckAccepted("\t1\t2\nChef\t1\t3\nS2\t1\nS3\t1", "Chef|1 3; S2|1; S3|1");
+    CheckAccepted("old leader 1 2\nS2 1\nS3 1", "old|1 2||||L; S2|1; S3|1");
+    CheckAccepted("Peer 1 2 3\npeer0 9 9\npeer1 9 10", "peer0|9 9; peer1|9 10");
     CheckAccepted("领导者：1、3；\n跟随者A：1；\n跟随者B：1、2。",
                   "领导者|1 3||||L; 跟随者A|1; 跟随者B|1 2");
     CheckAccepted("\tLog index\nID\tEntry #1\tEntry #2\n0\t1\t1\n1\t1\nCS 425 - week 3",
@@ -186,6 +192,15 @@ TEST_CASE("paste: a refusal names the line at fault and the reason") {
     CheckRefused("S1 1 - 1 - 2\nS2 1 - 1", "line 1", "hole or a separator");
     CheckRefused("S1 1112\nS2 11", "line 1", "one term or several");
     CheckRefused("S1\t\"1\nx\"\t2\nS2\t1", "line 1", "several lines");
+    CheckRefused("Klausur 2\nAlice 1 1 3\nBob 1 3", "line 1", "may be a title");
+    CheckRefused("Index 1 2 3 5\nS1 1 1\nS2 1", "line 1", "may be a title");
+    CheckRefused("S1 1 1\nS2 1\nCopies 2 1", "line 3", "may be a title");
+    CheckRefused("S1 S2 S3\n1 1 1\n1 1 2", "line 1", "Transpose");
+    for (const std::string heading : {"Server Log commitIndex", "Server 1 2 3 currentTerm"})
+        CheckRefused(heading + "\nS1 1 1 2 3\nS2 1 1 2 3", "line 1", "where its columns end");
+    for (const std::string log : {"[(1, 5), (1, 7)]", "1:x ← 3", "1₁ 1₂"})
+        CheckRefused("S1: " + log + "\nS2: 1", "line 1", "is not an entry");
+    CheckRefused("S1 & \\multicolumn{2}{c}{1} & 2 \\\\\nS2 & 1", "line 1", "multicolumn");
     CheckRefused("S1 - 1 1\nS2 - 1", "line 1", "hole or a separator");
     CheckRefused("S1\t2\t1 1\nS2\t2\t1", "line 1", "Add headings");
     CheckRefused("Server\tLog\tnextIndex\nS1\t1\t2\nS2\t1\t2", "line 2", "“nextIndex”");
