@@ -1999,12 +1999,16 @@ testAll('the state editor takes a table from its button, or from a paste without
   await visit('#open=sandbox', {still: true});
   await palette('state editor');
   await waitForText('Type each log');
-  const press = () => run(() => [...document.querySelectorAll('button')].find(one => one.textContent === 'Paste a table').click());
-  await run(() => Object.defineProperty(navigator, 'clipboard', {configurable: true, value: {readText: async () => 'Figure 7\nP1 1 2\nP2 1'}}));
-  await press();
+  const pressPaste = () => run(
+      () => [...document.querySelectorAll('button')].find(one => one.textContent === 'Paste a table').click());
+  await run(() => {
+    const value = {readText: async () => 'Figure 7\nP1 1 2\nP2 1'};
+    Object.defineProperty(navigator, 'clipboard', {configurable: true, value});
+  });
+  await pressPaste();
   await waitForText('these servers: P1, P2. Skipped line 1');
   await run(() => { navigator.clipboard.readText = () => Promise.reject(new DOMException('denied')); });
-  await press();
+  await pressPaste();
   await waitForText('cannot be read');
   await run(() => document.dispatchEvent(
       Object.assign(new Event('paste'), {clipboardData: {getData: () => 'A\t1\nB\t1'}})));

@@ -170,11 +170,16 @@ void Workspace::Open(const views::OpenScenario& request,
 
 void Workspace::OpenDropped(const std::vector<std::string>& paths,
                             const raft::course::StudentProgress& progress) {
-    if (paths.size() == 1 || paths[0].ends_with(".raft"))
-        return Open(views::OpenScenario{paths[0]}, progress);
-    const auto script = ReadAsScript(paths);
-    if (!script.ok()) return run().document().ReportFileError(script.error());
-    Open(OpenScriptText("trace.raft", script.value()));
+    const auto open_files = [&]() -> OpenedScript {
+        if (paths.size() == 1 || paths[0].ends_with(".raft")) return OpenChosenScript(paths[0]);
+        const auto script = ReadAsScript(paths);
+        if (!script.ok()) return Error{script.error()};
+        return OpenScriptText("trace.raft", script.value());
+    };
+    OpenedScript opened = open_files();
+    // A file that cannot be opened leaves the user where they are.
+    if (!std::holds_alternative<Error>(opened)) OpenScreen(views::Screen::kRun);
+    Open(std::move(opened), Placement::kAlone, progress);
 }
 
 void Workspace::Resume(AutosaveId id) {

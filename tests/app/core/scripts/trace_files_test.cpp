@@ -88,8 +88,21 @@ TEST_CASE("trace files: dropped files without a trace change nothing") {
     CHECK(workspace.run().cluster().servers().size() == 5);
     CHECK(workspace.run().document().notice().text.english().ends_with(
         "a.log: no line was recognized; print one JSON object per line, with its keys in lower "
-        "case and in double "
-        "quotes"));
+        "case and in double quotes"));
+}
+
+TEST_CASE("trace files: only a file that opens closes the tool on screen") {
+    using render::views::Screen;
+    const TempDir folder;
+    std::ofstream(folder.At("bad.raft")) << "no such command\n";
+    std::ofstream(folder.At("good.raft")) << "cluster 3\n";
+    core::Workspace workspace = PlayedToEnd("cluster 5\n");
+    workspace.OpenScreen(Screen::kStateEditor);
+    workspace.OpenDropped({folder.At("bad.raft")});
+    CHECK(workspace.place().screen == Screen::kStateEditor);
+    workspace.OpenDropped({folder.At("good.raft")});
+    workspace.FinishWork();
+    CHECK(workspace.place().screen == Screen::kRun);
 }
 
 TEST_CASE("trace files: a script that quotes a trace in a comment is still a script") {
