@@ -346,16 +346,16 @@ bool ReadJsonArray(std::string_view text, const ArrayElementSink& sink) {
     std::size_t offset = 0;
     std::uint64_t line_number = 1;
     const auto on_event = [&](int depth, JsonValue::parse_event_t event, JsonValue& element) {
-        using enum JsonValue::parse_event_t;
+        using Event = JsonValue::parse_event_t;
         if (depth != 1) return true;
-        if (event != object_end && event != array_end) {
+        if (event != Event::object_end && event != Event::array_end) {
             const auto end = static_cast<std::size_t>(
                 stream.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in));
             line_number += static_cast<std::uint64_t>(
                 std::ranges::count(text.substr(offset, end - offset), '\n'));
             offset = end;
         }
-        if (event == object_start || event == array_start) return true;
+        if (event == Event::object_start || event == Event::array_start) return true;
         sink(NestsDeeperThan(element, kTraceDepthMax) ? "" : element.dump(), line_number);
         return false;
     };

@@ -226,7 +226,7 @@ class PastedTableReader {
                                  : has_series_ && read_rows_.empty() && row.numbers[0] == 1);
     }
 
-    // Whether it is a title, a caption or a remark.
+    // Whether it is a title, a caption or other prose.
     [[nodiscard]] bool IsText(const PastedRow& row) const {
         const auto entry_count = std::ranges::count_if(row.rest, IsEntryWord);
         if (row.name.empty())

@@ -114,8 +114,8 @@ TEST_CASE("search: everyday words find an answer or an action") {
                                        {"export to PowerPoint", "Export"},
                                        {"slow down the animation", "Slower"},
                                        {"修改节点数量", "Options"}}) {
-        INFO(query, ": ", First(query).title.english());
-        CHECK(First(query).title.english().starts_with(title));
+        const std::string first = First(query).title.english();
+        CHECK_MESSAGE(first.starts_with(title), first);
     }
 }
 

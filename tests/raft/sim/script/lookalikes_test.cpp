@@ -41,8 +41,8 @@ TEST_CASE("look-alikes: the error names the character") {
              {"```raft", "Markdown code fence"},
              {"say \"\\alpha\"", "write \\\\ for a backslash"},
          }) {
-        INFO(line, "\n", ErrorOf(line));
-        CHECK(HasSubstring(ErrorOf(line), wanted));
+        const std::string error = ErrorOf(line);
+        CHECK_MESSAGE(HasSubstring(error, wanted), error);
     }
     // Neither is the cause here.
     CHECK_FALSE(HasSubstring(ErrorOf("crsh S1 # “a”"), "U+"));
@@ -58,8 +58,8 @@ TEST_CASE("look-alikes: a well-formed line keeps its meaning, and may get a warn
              {"say \"a \\neq b\"", "\\neq"},
              {"say \"caf\uFFFD\"", "save it as UTF-8"},
          }) {
-        INFO(line, "\n", WarningAbout(line).english());
-        CHECK(HasSubstring(WarningAbout(line).english(), wanted));
+        const std::string warning = WarningAbout(line).english();
+        CHECK_MESSAGE(HasSubstring(warning, wanted), warning);
     }
     const std::string saved = Printed("put x 1\u3000to\u3000S2");
     CHECK(saved == "put x \"1\u3000to\u3000S2\"");
