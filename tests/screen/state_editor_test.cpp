@@ -261,11 +261,11 @@ TEST_CASE(
 TEST_CASE("state editor: a button pastes a table, and the editor says what it has skipped") {
     EditorFixture fixture;
     fixture.Open();
-    ImGui::SetClipboardText("Figure 7\nP1\t1\t2\nP2\t1\n");
-    fixture.Click("Paste a table");
+    clipboard = "Figure 7\nP1\t1\t2\nP2\t1\n";
+    fixture.Click("Pasteatable");
     CHECK(FindFrameText("theseservers:P1,P2.Skippedline1"));
-    ImGui::SetClipboardText("");
-    fixture.Click("Paste a table");
+    clipboard = "";
+    fixture.Click("Pasteatable");
     CHECK(FindFrameText("clipboardhasnotext"));
     CHECK(FindFrameText("P2"));
 }

@@ -56,7 +56,7 @@ std::size_t NameLengthOf(const PastedRow& row, const std::map<std::string, int>&
     const bool is_id = IsDigit(words[0].back());
     if (row.has_columns && !(is_id && IsEntryWord(words[1]))) return words.size();
     // In "Server 1 1 2", the first number belongs to the name.
-    const bool is_noun = IsAmong(words[0], kServerNouns) || IsAmong(words[0], kTitleNouns) ||
+    const bool is_noun = IsAmong(words[0], "server_nouns") || IsAmong(words[0], "title_nouns") ||
                          (!is_id && first_words.at(words[0]) > 1);
     return is_noun && !HasSubstring(row.cells.front(), words[0] + " [") ? 2 : 1;
 }
@@ -66,7 +66,7 @@ void JoinStackedLines(std::vector<PastedLine>& lines) {
     const bool is_stacked = std::ranges::all_of(lines, [](const PastedLine& line) {
         const CellWords words = WordsOfCell(Join(line.cells, " "));
         if (line.has_columns || words.empty()) return false;
-        const bool is_noun = IsAmong(words[0], kServerNouns) || IsAmong(words[0], kTitleNouns);
+        const bool is_noun = IsAmong(words[0], "server_nouns") || IsAmong(words[0], "title_nouns");
         return IsEntryWord(words[0]) ||
                std::ranges::count_if(words, IsEntryWord) <= (is_noun ? 1 : 0);
     });
@@ -84,7 +84,7 @@ void JoinStackedLines(std::vector<PastedLine>& lines) {
         }
         const std::string stem = StemOfName(joined.back().cells.front());
         follows_name =
-            !is_log && !words.empty() && words.size() <= 2 && !IsAmong(stem, kTitleNouns);
+            !is_log && !words.empty() && words.size() <= 2 && !IsAmong(stem, "title_nouns");
     }
     lines = std::move(joined);
 }
@@ -145,7 +145,7 @@ void ReadRowWords(std::span<const std::string> words, TableRow& row) {
             if (row[TableColumn::kLog].empty()) column = TableColumn::kLog;
         } else if (column == TableColumn::kVote) {
             cell += (cell.empty() ? "" : " ") + word;
-        } else if (!IsAmong(word, "for in of")) {  // "leader for term 8"
+        } else if (!IsAmong(word, "filler_words")) {  // "leader for term 8"
             cell += (cell.empty() ? "" : " ") + EntryOfWord(word);
         }
     }
@@ -166,7 +166,7 @@ class PastedTableReader {
         for (const PastedRow& row : rows_) {
             has_columns_ |= row.has_columns && row.cells.size() > 1;
             const std::string stem = StemOfName(row.name);
-            if (stem != BareWord(row.name) && !IsAmong(stem, kTitleNouns))
+            if (stem != BareWord(row.name) && !IsAmong(stem, "title_nouns"))
                 has_series_ |= ++stem_counts_[stem] > 1;
         }
         has_names_ = std::ranges::any_of(rows_, [&](const PastedRow& row) {
@@ -202,24 +202,24 @@ class PastedTableReader {
         const bool has_role = row.words.size() > 2 && RoleOfWord(row.words[1]) &&
                               IsEntryWord(row.words[2]);  // "old leader 1"
         return has_role || RoleOfWord(StemOfName(row.words[0])) ||
-               IsAmong(row.name, "l primary master") ||
+               IsAmong(row.name, "leader_names") ||
                (is_numbered && stem != stem_counts_.end() && stem->second > 1);
     }
 
     // Whether it has the indexes, or names the columns.
     [[nodiscard]] bool IsHeading(const PastedRow& row) const {
         if (IsSurelyServer(row) || (row.numbers.size() > 1 && !CountsUp(row.numbers))) return false;
-        if (!row.name.empty() && IsAmong(row.name, kTitleNouns) && !read_rows_.empty())
+        if (!row.name.empty() && IsAmong(row.name, "title_nouns") && !read_rows_.empty())
             return false;
-        const auto is_index = [](const std::string& word) { return IsAmong(word, kIndexNouns); };
+        const auto is_index = [](const std::string& word) { return IsAmong(word, "index_nouns"); };
         if (row.numbers.size() < 2) {
             const auto is_title = [](const std::string& cell) {
-                return ColumnOfWord(cell) || IsAmong(StemOfName(cell), kIndexNouns);
+                return ColumnOfWord(cell) || IsAmong(StemOfName(cell), "index_nouns");
             };
             return row.cells.size() > 1 &&
                    std::any_of(row.cells.begin() + 1, row.cells.end(), is_title);
         }
-        const bool is_above_names = IsAmong(row.words[0], kServerNouns) && rows_.size() > 1;
+        const bool is_above_names = IsAmong(row.words[0], "server_nouns") && rows_.size() > 1;
         return std::ranges::any_of(row.words, is_index) || is_above_names ||
                row.cells.front().empty() ||
                (row.name.empty() ? has_names_
@@ -231,7 +231,7 @@ class PastedTableReader {
         const auto entry_count = std::ranges::count_if(row.rest, IsEntryWord);
         if (row.name.empty())
             return entry_count == 0 || (has_names_ && entry_count == 1 && row.cells.size() == 1);
-        if (IsAmong(StemOfName(row.words[0]), kTitleNouns)) return true;
+        if (IsAmong(StemOfName(row.words[0]), "title_nouns")) return true;
         TableRow state;
         ReadRowWords(row.rest, state);
         const CellWords log = SplitEntries(state[TableColumn::kLog]);
@@ -260,7 +260,7 @@ class PastedTableReader {
         const auto names_server = [](const std::string& name) {
             const std::string stem = StemOfName(name);
             return stem != BareWord(name) &&
-                   (stem == "s" || RoleOfWord(stem) || IsAmong(stem, kServerNouns));
+                   (stem == "s" || RoleOfWord(stem) || IsAmong(stem, "server_nouns"));
         };
         const CellWords& titles = row.cells.size() > 1 ? row.cells : row.words;
         if (titles.size() > 2 ? std::all_of(titles.begin() + 1, titles.end(), names_server)
@@ -270,8 +270,8 @@ class PastedTableReader {
             return ColumnOfWord(word).value_or(TableColumn::kLog) != TableColumn::kLog;
         };
         const auto is_heading = [](const std::string& word) {
-            return ColumnOfWord(word) || NumberOfWord(word) || IsAmong(word, kServerNouns) ||
-                   IsAmong(word, kIndexNouns) || IsAmong(word, "role state");
+            return ColumnOfWord(word) || NumberOfWord(word) || IsAmong(word, "server_nouns") ||
+                   IsAmong(word, "index_nouns") || IsAmong(word, "role_headings");
         };
         const bool has_log_and_state =
             std::ranges::any_of(row.words, is_state) &&
@@ -309,7 +309,7 @@ class PastedTableReader {
             return FormatText(_("A table has at most {most} servers."), {{"most", kTableRowsMax}});
         const bool follows_heading = index_row_ != nullptr && read_rows_.empty();
         const bool is_stray =
-            IsAmong(row.name, kIndexNouns) ||
+            IsAmong(row.name, "index_nouns") ||
             (has_series_ && !IsSurelyServer(row) && !row.name.empty() && !follows_heading);
         if (is_stray && !row.has_brackets()) return kMayBeNoServer;
         read_rows_.push_back(&row);

@@ -1,8 +1,12 @@
 // Recognizes the words of a pasted table, in English and Chinese.
 #include "raft/verify/reconstruct/table_words.h"
 
-#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
 
+#include "raft/base/check.h"
+#include "raft/base/data_file.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
@@ -12,31 +16,42 @@ std::string BareWord(std::string_view word) {
     return ToLower(Trim(word, " ().:=<"));
 }
 
-bool IsAmong(std::string_view word, std::string_view list) {
-    return std::ranges::count(SplitWords(list), BareWord(word)) > 0;
+bool IsAmong(std::string_view word, std::string_view list_name) {
+    static const auto lists = [] {
+        std::map<std::string, std::set<std::string>, std::less<>> words;
+        const DataValue file = ReadDataFile("table_words.json");
+        for (const DataValue& list : file.Items()) {
+            for (const std::string_view listed : SplitWords(list.String()))
+                words[list.key()].emplace(listed);
+        }
+        return words;
+    }();
+    const auto list = lists.find(list_name);
+    RAFT_CHECK(list != lists.end());
+    return list->second.contains(BareWord(word));
 }
 
 bool MeansFirstIndex(std::string_view name) {
-    return BareWord(name) == "first index" || BareWord(name) == "起始索引";
+    return IsAmong(ReplaceAll(std::string(name), " ", ""), "first_index");
 }
 
 std::optional<Role> RoleOfWord(std::string_view word) {
-    if (IsAmong(word, "leader 领导者")) return Role::kLeader;
-    if (IsAmong(word, "candidate 候选人")) return Role::kCandidate;
-    if (IsAmong(word, "follower 跟随者")) return Role::kFollower;
+    if (IsAmong(word, "leader")) return Role::kLeader;
+    if (IsAmong(word, "candidate")) return Role::kCandidate;
+    if (IsAmong(word, "follower")) return Role::kFollower;
     return std::nullopt;
 }
 
 bool MeansCrashed(std::string_view word) {
-    return IsAmong(word, "crashed down 已崩溃");
+    return IsAmong(word, "crashed");
 }
 
 std::optional<TableColumn> ColumnOfWord(std::string_view word) {
     const std::string joined = ReplaceAll(ReplaceAll(std::string(word), " ", ""), "_", "");
-    if (IsAmong(joined, "term currentterm 任期 当前任期")) return TableColumn::kTerm;
-    if (IsAmong(joined, "vote votedfor 投票")) return TableColumn::kVote;
-    if (IsAmong(joined, "commit commitindex 提交 提交索引")) return TableColumn::kCommit;
-    return IsAmong(word, kLogNouns) ? std::optional(TableColumn::kLog) : std::nullopt;
+    if (IsAmong(joined, "term")) return TableColumn::kTerm;
+    if (IsAmong(joined, "vote")) return TableColumn::kVote;
+    if (IsAmong(joined, "commit")) return TableColumn::kCommit;
+    return IsAmong(word, "log_nouns") ? std::optional(TableColumn::kLog) : std::nullopt;
 }
 
 std::optional<Index> NumberOfWord(std::string_view word) {
@@ -81,7 +96,7 @@ std::string StemOfName(std::string_view name) {
 }
 
 std::string EntryOfWord(std::string_view word) {
-    if (IsAmong(word, kEmptyWords)) return "_";
+    if (IsAmong(word, "empty_words")) return "_";
     std::string_view term = word.substr(ToLower(word.front()) == 't' ? 1 : 0);
     if (term.ends_with(".0") || term.ends_with('.')) term = term.substr(0, term.rfind('.'));
     return std::string(NumberOfWord(term) ? term : word);

@@ -12,21 +12,11 @@ namespace raft::verify::table_words {
 
 using CellWords = std::vector<std::string>;
 
-// Lists for `IsAmong`. They are not translations, because a table may be in either language while
-// the web app has only one catalog.
-inline constexpr std::string_view kServerNouns = "server node peer replica host 服务器 节点 副本";
-inline constexpr std::string_view kTitleNouns =
-    "figure fig table exercise question problem task example page slide lecture quiz lab week "
-    "homework term commit commitindex nextindex matchindex lastapplied total "
-    "图 表 练习 习题 题 问题 例 任期";
-inline constexpr std::string_view kIndexNouns =
-    "index indexes indices idx position pos slot entry # 索引 日志索引 下标 位置 序号 条目";
-inline constexpr std::string_view kLogNouns = "log logs entries terms 日志 日志条目";
-inline constexpr std::string_view kEmptyWords = "empty none null na nan n/a ∅ 空 无";
-
 // Returns `word` in lower case, without the punctuation around it.
 [[nodiscard]] std::string BareWord(std::string_view word);
-[[nodiscard]] bool IsAmong(std::string_view word, std::string_view list);
+// Whether `word` is in the list of this name in assets/data/table_words.json. The lists are not
+// translations, because a table may be in either language while the web app has only one catalog.
+[[nodiscard]] bool IsAmong(std::string_view word, std::string_view list_name);
 [[nodiscard]] bool MeansFirstIndex(std::string_view name);
 [[nodiscard]] std::optional<Role> RoleOfWord(std::string_view word);
 [[nodiscard]] bool MeansCrashed(std::string_view word);

@@ -183,7 +183,7 @@ TEST_CASE("JSON trace: a run with ignored lines does not pass, and a warning nam
         {named + Of(1, 200, "'instance':2") + Of(1, 300, "'instance':1," + rival),
          "line 9: this \"instance\" was replaced"},
         {"{\"server\":1,\"term\":1,\"log\":[[1,8]]}\n" + Healthy(), "line 1: a trace begins"},
-        {Healthy() + Json(200, "'node':1," + rival), "line 8: \"server\" must name"},
+        {Healthy() + Json(200, "'node':1," + rival), "line 8: this line needs \"server\""},
         {Healthy() + Of(1, 200, "'state':'leader'"), "line 8: no key of this line"},
         {Healthy() + "{\"at\":0.2,\"ser\n", "line 8: this is not a complete"}};
     for (const auto& [text, warning] : cases) {

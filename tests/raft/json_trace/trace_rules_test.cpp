@@ -328,8 +328,7 @@ TEST_CASE("trace rules: nothing is dropped in silence, or said to hold without i
     CHECK(Read("{'at':1,'server':1,'term':1,'role':'leader'}{'at':1,'server':2,'term':1,'role':'"
                "leader'}")
               .HasFailure());
-    CHECK(
-        Read("{'server':1,'term':1}").warnings.at(0).english().ends_with("add one of these keys"));
+    CHECK(Read("{'server':1,'term':1}").warnings.at(0).english().ends_with("check these keys"));
     const Trace split = Read("{'at':9,'server':1,'term':1}\n{'at':0,'server':1,'term':0}");
     CHECK(split.has_unchecked_input);
     CHECK(OutputOf(split).starts_with("t: line 2: the clock starts again"));

@@ -106,10 +106,9 @@ TEST_CASE("search: questions from the lab find their answers") {
 TEST_CASE("search: everyday words find an answer or an action") {
     CHECK(RankOf("snapshots", "日志太长了怎么办") == 0);
     CHECK(RankOf("split-brain", "脑裂会不会丢数据") == 0);
-    CHECK(RankOf("single-server-changes", "怎么增加一台机器") < 3);
+    CHECK(RankOf("single-server-changes", "怎么增加一台机器") == 0);
     for (const auto& [query, title] : {std::pair{"dark mode", "Dark theme"},
                                        {"font size", "Zoom"},
-                                       {"怎么增加一台机器", "Add a server"},
                                        {"how do I kill a node", "Crash"},
                                        {"export to PowerPoint", "Export"},
                                        {"slow down the animation", "Slower"},

@@ -241,7 +241,8 @@ TEST_CASE("palette: an unusual space is a space, or else gets a warning") {
     CHECK(OpenPalette("x\u00A0=\u00A03").Enter() == Intents{RunCommandText{"put x 3"}});
     CHECK(OpenPalette("put x 1\u3000to\u3000S2").ShowsText("U+3000"));
     CHECK(OpenPalette("ｃｒａｓｈ\u3000S2").ShowsText("U+FF43"));
-    CHECK(OpenPalette("why not leader？").Enter() == OpenPalette("why not leader").Enter());
+    const Intents why_not = OpenPalette("why not leader").Enter();
+    CHECK(OpenPalette("why not leader？").Enter() == why_not);
     CHECK(OpenPalette("cut S1 –> S2").ShowsText("U+2013"));
 }
 
