@@ -11,6 +11,8 @@ namespace raft::sim {
 
 namespace {
 
+// Far longer than any line that a person writes. A file of another kind may be one huge line.
+constexpr std::size_t kScannedBytesMax = 20'000;
 constexpr char32_t kReplacementCharacter = 0xFFFD;
 constexpr MsgId kLostCharacter =
     _("a character was lost here, because the text had another encoding; save it as UTF-8");
@@ -23,6 +25,7 @@ struct LineChar : Utf8Char {
 };
 
 std::vector<LineChar> LineCharsOf(std::string_view line) {
+    line = TruncateUtf8(line, kScannedBytesMax);
     std::vector<LineChar> chars;
     bool is_in_string = false;
     bool is_escaped = false;
@@ -120,6 +123,7 @@ std::vector<Suspect> SuspectsIn(std::string_view line) {
 
 TokenReader::Error WithStrayCharacter(std::string_view line, TokenReader::Error error) {
     if (Trim(line).starts_with("```")) return {0, _("this is a Markdown code fence; delete it")};
+    line = TruncateUtf8(line, kScannedBytesMax);
     if (error.offset >= line.size()) return error;
     for (const Utf8Char& character :
          Utf8Chars(line.substr(error.offset, WordLength(line, error.offset)))) {
