@@ -168,6 +168,7 @@ struct TypedInput {
     bool is_unavailable = false;
     std::string canonical_text{};       // The line in canonical form.
     raft::LocalizedText description{};  // Of the command, or else a warning about the line.
+    bool has_warning = false;
 };
 // Parses a command, or a query such as `why` whose intent opens the view that answers it. A write
 // may be spelled as on screen: `x = 3`. A blank line gives neither an intent nor an error.

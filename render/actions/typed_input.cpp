@@ -138,6 +138,7 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
         // The canonical form has ids, which the window does not show for named servers.
         typed.canonical_text =
             scope.server_names.empty() ? sim::Print(std::get<sim::Command>(*parsed)) : text;
+        typed.has_warning = !warning.empty();
         typed.description = warning.empty() ? spec->description : std::move(warning);
     }
     return typed;

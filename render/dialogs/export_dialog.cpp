@@ -658,9 +658,7 @@ class ExportSheet {
             if (stem.ends_with(format.extension))
                 stem.resize(stem.size() - format.extension.size());
         }
-        // As `FullPath` does for a download, so that the snippets name the file.
-        if (view_.app_state.choose_file)
-            return raft::ReplaceAll(std::string(raft::Trim(stem, "./")), "/", "-");
+        if (view_.app_state.choose_file) return DownloadName(stem);
         return stem == WithoutFolder(stem) ? (dialog_.folder / stem).string() : stem;
     }
     [[nodiscard]] std::vector<ViewKind>& chosen_views() const {

@@ -153,7 +153,7 @@ class PaletteRows {
                              .description = typed_input.description.In(language),
                              .intent = typed_input.intent,
                              .is_command = true,
-                             .has_warning = !raft::sim::WarningAbout(text_).empty()});
+                             .has_warning = typed_input.has_warning});
         }
         // The search corrects a mistyped keyword too, and weighs it against the other results.
         const std::string prefix = raft::ToLower(raft::Trim(text_));

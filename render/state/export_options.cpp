@@ -140,4 +140,8 @@ std::string WithoutFolder(std::string_view path) {
     return std::filesystem::path(path).filename().string();
 }
 
+std::string DownloadName(std::string_view typed_name) {
+    return raft::ReplaceAll(std::string(raft::Trim(typed_name, "./")), "/", "-");
+}
+
 }  // namespace render::views

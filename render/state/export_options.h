@@ -177,5 +177,7 @@ struct ExportOptions {
 // Returns the Markdown for an image.
 [[nodiscard]] std::string MarkdownIncluding(std::string_view path, std::string_view alt_text);
 [[nodiscard]] std::string WithoutFolder(std::string_view path);
+// Returns the name under which a browser saves `typed_name`: it has no folder, and no leading dot.
+[[nodiscard]] std::string DownloadName(std::string_view typed_name);
 
 }  // namespace render::views

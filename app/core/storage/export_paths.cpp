@@ -9,6 +9,7 @@
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "raft/base/text.h"
+#include "render/state/export_options.h"
 
 namespace app::core {
 
@@ -28,10 +29,10 @@ std::string WithHomeExpanded(const std::string& typed_path) {
 }
 
 std::string FullPath(const std::string& typed_path, const std::string& extension) {
-#ifdef __EMSCRIPTEN__  // A download has no folder, and its name does not begin with a dot.
+#ifdef __EMSCRIPTEN__
     const std::string folder = ExportFolder() + "/";
     const std::string name = typed_path.substr(typed_path.starts_with(folder) ? folder.size() : 0);
-    files::path path = raft::ReplaceAll(std::string(raft::Trim(name, "./")), "/", "-");
+    files::path path = render::views::DownloadName(name);
 #else
     files::path path = WithHomeExpanded(typed_path);
 #endif

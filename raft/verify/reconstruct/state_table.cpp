@@ -139,13 +139,15 @@ void ReadTableVote(const StateTable& table, std::size_t row, ParsedTable& parsed
 
 }  // namespace
 
-std::string WithAsciiSeparators(std::string_view text) {
+std::string WithAsciiLookalikes(std::string_view text, std::string_view only) {
     std::string ascii;
     bool in_quotes = false;
     for (const Utf8Char& character : Utf8Chars(text)) {
         in_quotes = in_quotes != (character.code_point == U'"');
         const auto lookalike = in_quotes ? std::nullopt : AsciiLookalike(character.code_point);
-        ascii += lookalike.value_or(character.bytes);
+        const bool is_replaced =
+            lookalike && (only.empty() || only.find(*lookalike) != std::string_view::npos);
+        ascii += is_replaced ? *lookalike : character.bytes;
     }
     return ascii;
 }
@@ -154,7 +156,8 @@ std::vector<std::string> SplitEntries(std::string_view log) {
     std::vector<std::string> words(1);
     char closing_delimiter = 0;
     bool escaped = false;
-    for (const char c : WithAsciiSeparators(log)) {
+    // A label keeps its other characters, such as the arrow of "1:x→3".
+    for (const char c : WithAsciiLookalikes(log, ":, ")) {
         if (closing_delimiter == 0 &&
             std::string_view(" \t,[]").find(c) != std::string_view::npos) {
             if (!words.back().empty()) words.emplace_back();

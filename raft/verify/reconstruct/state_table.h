@@ -92,7 +92,8 @@ struct ParsedTable {
                                                 const std::vector<std::string>& names);
 
 // Replaces look-alikes outside quotes by ASCII, such as the punctuation of a Chinese input method.
-[[nodiscard]] std::string WithAsciiSeparators(std::string_view text);
+// Unless `only` is empty, it lists the ASCII characters that are restored.
+[[nodiscard]] std::string WithAsciiLookalikes(std::string_view text, std::string_view only = {});
 // Splits a log at spaces, commas and brackets that are outside quotes and braces.
 [[nodiscard]] std::vector<std::string> SplitEntries(std::string_view log);
 // Whether `word` is an underscore or a dash.

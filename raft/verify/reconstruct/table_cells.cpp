@@ -73,7 +73,7 @@ std::string WithPlainCharacters(std::string_view line) {
             plain += bytes;
         }
     }
-    return WithAsciiSeparators(plain);
+    return WithAsciiLookalikes(plain);
 }
 
 // Removes the quotation marks of an email, and the bullet of a list.

@@ -154,6 +154,11 @@ TEST_CASE("state table: labeled logs begin at the first index, and can be loaded
     CHECK(cluster.violations().empty());
 }
 
+TEST_CASE("state table: a typed label keeps its characters, between any separators") {
+    CHECK(verify::SplitEntries("1：x→3，2:a–b、3　3") ==
+          std::vector<std::string>{"1:x→3", "2:a–b", "3", "3"});
+}
+
 TEST_CASE("given: only the entries that every log leaves out count as omitted") {
     Cluster cluster;
     Do(cluster, {"cluster 2", "given S1 term 1 first 5 log [1] commit 4"});
