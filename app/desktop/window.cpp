@@ -34,6 +34,7 @@
 #include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/shell/file_intents.h"
+#include "app/shell/keyboard_layout.h"
 #include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
@@ -196,10 +197,28 @@ void TakeDropped(GLFWwindow* window, int count, const char** paths) {
     for (int i = 0; loop != nullptr && i < count; ++i) loop->QueueDroppedFile(paths[i]);
 }
 
-void NotifyKey(GLFWwindow* window, int action) {
+// Takes the place of the key callback of ImGui's backend, which serves only the main window, and
+// knows only the punctuation of a US keyboard.
+void PassKeyOn(GLFWwindow* window, int key, int scancode, int action, int /*modifiers*/) {
     NotifyInput(window, action == GLFW_PRESS    ? &shell::InputSequencer::BeforePress
                         : action == GLFW_REPEAT ? &shell::InputSequencer::OnKeyRepeat
                                                 : &shell::InputSequencer::BeforeRelease);
+    if (action == GLFW_REPEAT) return;
+    ImGuiIO& io = ImGui::GetIO();
+    // Under X11, `modifiers` does not yet count the key of this event.
+    const auto is_down = [&](int left, int right) {
+        return glfwGetKey(window, left) == GLFW_PRESS || glfwGetKey(window, right) == GLFW_PRESS;
+    };
+    io.AddKeyEvent(ImGuiMod_Ctrl, is_down(GLFW_KEY_LEFT_CONTROL, GLFW_KEY_RIGHT_CONTROL));
+    io.AddKeyEvent(ImGuiMod_Shift, is_down(GLFW_KEY_LEFT_SHIFT, GLFW_KEY_RIGHT_SHIFT));
+    io.AddKeyEvent(ImGuiMod_Alt, is_down(GLFW_KEY_LEFT_ALT, GLFW_KEY_RIGHT_ALT));
+    io.AddKeyEvent(ImGuiMod_Super, is_down(GLFW_KEY_LEFT_SUPER, GLFW_KEY_RIGHT_SUPER));
+    // GLFW names a key by its place on a US keyboard. The keypad is the same everywhere.
+    const bool is_keypad = key >= GLFW_KEY_KP_0 && key <= GLFW_KEY_KP_EQUAL;
+    const char* const label = is_keypad ? nullptr : glfwGetKeyName(key, scancode);
+    const ImGuiKey us_key = ImGui_ImplGlfw_KeyToImGuiKey(key, scancode);
+    io.AddKeyEvent(label == nullptr ? us_key : shell::KeyInLayout(label, us_key),
+                   action == GLFW_PRESS);
 }
 
 // REQUIRES: called before ImGui installs its callbacks, which chain to these.
@@ -214,8 +233,6 @@ void ListenForInput(GLFWwindow* window) {
     glfwSetScrollCallback(window, [](GLFWwindow* w, double, double) {
         NotifyInput(w, &shell::InputSequencer::OnPointerMoved);
     });
-    glfwSetKeyCallback(window,
-                       [](GLFWwindow* w, int, int, int action, int) { NotifyKey(w, action); });
     glfwSetCharCallback(window, [](GLFWwindow* w, unsigned) { Wake(w); });
     glfwSetWindowFocusCallback(window, [](GLFWwindow* w, int) { Wake(w); });
     glfwSetWindowRefreshCallback(window, [](GLFWwindow* w) { Wake(w); });
@@ -371,18 +388,6 @@ class WindowPlacer {
     bool is_full_for_notes_ = false;  // The presenter view has made it so, and not the user.
 };
 
-// GLFW names a key by its place on a US keyboard. Returns the key that has the same character in
-// the current layout, as Dear ImGui's backend does for the main window.
-int KeyInLayout(int key, int scancode) {
-    constexpr std::string_view kCharacterKeys = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789`-=[]\\,;'./";
-    if (key >= GLFW_KEY_KP_0 && key <= GLFW_KEY_KP_EQUAL) return key;
-    const char* const name = glfwGetKeyName(key, scancode);
-    if (name == nullptr || std::string_view(name).size() != 1) return key;
-    // The codes of these keys are their ASCII codes.
-    const int code = name[0] >= 'a' && name[0] <= 'z' ? name[0] - 'a' + GLFW_KEY_A : name[0];
-    return kCharacterKeys.find(static_cast<char>(code)) != std::string_view::npos ? code : key;
-}
-
 // The second window of the presenter view. It passes its keys on to the main window, whose OpenGL
 // context is current between calls.
 class ProjectorWindow {
@@ -413,17 +418,6 @@ class ProjectorWindow {
     }
 
   private:
-    static void PassKeyOn(GLFWwindow* window, int key, int scancode, int action, int modifiers) {
-        NotifyKey(window, action);
-        ImGuiIO& io = ImGui::GetIO();
-        io.AddKeyEvent(ImGuiMod_Ctrl, (modifiers & GLFW_MOD_CONTROL) != 0);
-        io.AddKeyEvent(ImGuiMod_Shift, (modifiers & GLFW_MOD_SHIFT) != 0);
-        io.AddKeyEvent(ImGuiMod_Alt, (modifiers & GLFW_MOD_ALT) != 0);
-        io.AddKeyEvent(ImGuiMod_Super, (modifiers & GLFW_MOD_SUPER) != 0);
-        io.AddKeyEvent(ImGui_ImplGlfw_KeyToImGuiKey(KeyInLayout(key, scancode), scancode),
-                       action != GLFW_RELEASE);
-    }
-
     // If either window has been closed or the projector is gone, the presenter view ends, and the
     // main window shows the slide.
     void OpenOrClose(WindowPlacer& placer) {
@@ -684,6 +678,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
     }
+    glfwSetKeyCallback(glfw_window, PassKeyOn);
     const auto begin_frame = [glfw_window] {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(glfw_window);

@@ -5,6 +5,7 @@ target_sources(app PRIVATE
     follow_workspace.cpp
     frame.cpp
     gui.cpp
+    keyboard_layout.cpp
     main_loop.cpp
     projector.cpp
     share_link.cpp

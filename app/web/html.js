@@ -265,6 +265,10 @@ document.addEventListener('click', event => {
   if (event.detail > 0 && hasLayout('lesson') && control.matches('header *, .navigation .quiet'))
     focusPage();
 });
+// After a click on an answer, the up and down keys scroll, and do not choose another one.
+document.addEventListener('click', ({target, detail}) => {
+  if (detail > 0 && target.closest('.exam label')) setTimeout(focusPage);
+});
 document.addEventListener('submit', event => {
   event.preventDefault();
   const [field] = event.target.elements;
@@ -310,7 +314,10 @@ document.addEventListener('keydown', event => {
     draw();
   }
   // Only a modal dialog has the event "cancel".
-  if (key === 'Escape' && form.matches('.panel')) operate('close');
+  if (key === 'Escape' && form.matches('.panel')) {
+    event.preventDefault();
+    operate('close');
+  }
 });
 // The program chooses the scrubber's steps, so that they stop at its marks.
 document.addEventListener('keydown', event => {
@@ -348,7 +355,11 @@ const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
 function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
   if (event.defaultPrevented) return true;  // A form has used it, and may have closed since.
-  if (isTab(event) || dialog.open) return true;
+  // The legend has no use for keys, except to scroll.
+  const isLegendOpen = dialog.querySelector('[data-id=legend-sheet]') && !target.matches('dialog .lines');
+  if (isTab(event) || (dialog.open && !isLegendOpen)) return true;
+  // In the exam, these turn the page. A browser would choose the next radio button.
+  if (target.matches('.exam input') && /^Arrow(Left|Right)$/.test(key)) return false;
   // Escape first clears a search, and then closes the page.
   if (hasLayout('page') && key === 'Escape') return target.type === 'search' && target.value !== '';
   if (target.matches('input:not([type=range], [type=radio], [type=checkbox])')) return true;

@@ -28,6 +28,7 @@
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
 #include "app/shell/file_intents.h"
+#include "app/shell/keyboard_layout.h"
 #include "app/shell/main_loop.h"
 #include "app/web/browser_glyphs.h"
 #include "app/web/web_platform.h"
@@ -49,7 +50,7 @@ namespace {
 struct LaunchRequest {
     std::string base_url{};  // The URL without its fragment.
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
-    // "embedded" (in a frame), "other-tabs" (the app is open in another).
+    // "embedded" (in a frame), "other-tabs" (the app is open in another), "mac".
     std::string circumstances{};
 
     [[nodiscard]] bool Has(const char* word) const {
@@ -140,8 +141,8 @@ app::shell::Surface BeginFrame() {
     return surface;
 }
 
-// Maps a browser's KeyboardEvent.key and .code to an ImGui key.
-ImGuiKey KeyOf(const std::string& key, const std::string& code) {
+// Returns the key with this KeyboardEvent.code on a US keyboard, or with this name in .key.
+ImGuiKey UsKeyOf(const std::string& key, const std::string& code) {
     struct Row {
         const char* name;
         ImGuiKey key;
@@ -154,21 +155,15 @@ ImGuiKey KeyOf(const std::string& key, const std::string& code) {
         {"Home", ImGuiKey_Home}, {"End", ImGuiKey_End}, {"Insert", ImGuiKey_Insert},
         {"Delete", ImGuiKey_Delete}, {"Backspace", ImGuiKey_Backspace}, {"Enter", ImGuiKey_Enter},
         {"Escape", ImGuiKey_Escape}, {"Tab", ImGuiKey_Tab}, {"Space", ImGuiKey_Space},
-        {",", ImGuiKey_Comma}, {".", ImGuiKey_Period}, {"/", ImGuiKey_Slash},
-        {";", ImGuiKey_Semicolon}, {"'", ImGuiKey_Apostrophe}, {"-", ImGuiKey_Minus},
-        {"=", ImGuiKey_Equal}, {"[", ImGuiKey_LeftBracket}, {"]", ImGuiKey_RightBracket},
+        {"Period", ImGuiKey_Period},
         {"ControlLeft", ImGuiKey_LeftCtrl}, {"ControlRight", ImGuiKey_RightCtrl},
         {"ShiftLeft", ImGuiKey_LeftShift}, {"ShiftRight", ImGuiKey_RightShift},
         {"AltLeft", ImGuiKey_LeftAlt}, {"AltRight", ImGuiKey_RightAlt},
     };
     // clang-format on
-    if (key.size() == 1) {
-        const char c = key[0];
-        if (c >= 'a' && c <= 'z') return static_cast<ImGuiKey>(ImGuiKey_A + (c - 'a'));
-        if (c >= 'A' && c <= 'Z') return static_cast<ImGuiKey>(ImGuiKey_A + (c - 'A'));
-        if (c >= '0' && c <= '9') return static_cast<ImGuiKey>(ImGuiKey_0 + (c - '0'));
+    for (const Row& row : kKeys) {
+        if (key == row.name || code == row.name) return row.key;
     }
-    // With another alphabet or with Alt, fall back to the physical key.
     if (code.size() == 4 && code.starts_with("Key")) {
         return static_cast<ImGuiKey>(ImGuiKey_A + (code[3] - 'A'));
     }
@@ -179,10 +174,11 @@ ImGuiKey KeyOf(const std::string& key, const std::string& code) {
         const int number = std::atoi(key.c_str() + 1);
         return static_cast<ImGuiKey>(ImGuiKey_F1 + number - 1);
     }
-    for (const Row& row : kKeys) {
-        if (key == row.name || code == row.name) return row.key;
-    }
     return ImGuiKey_None;
+}
+
+ImGuiKey KeyOf(const std::string& key, const std::string& code) {
+    return app::shell::KeyInLayout(key, UsKeyOf(key, code));
 }
 
 // Decodes the modifier bit mask of app/web/page.js.
@@ -328,6 +324,7 @@ void WebApp::Begin() {
     app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::shell::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
+    ImGui::GetIO().ConfigMacOSXBehaviors = launch.Has("mac");
     UseBrowsersClipboard();
     loop = std::make_unique<app::shell::MainLoop>(BeginFrame, *gui, workspace, ui, settings,
                                                   app::web::WebPlatform());
@@ -488,7 +485,10 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
                   : sequencer.BeforePress();
     ImGuiIO& io = ImGui::GetIO();
     for (const ImGuiKey modifier : {ImGuiMod_Ctrl, ImGuiMod_Shift, ImGuiMod_Alt}) {
-        io.AddKeyEvent(modifier, (ModifiersOf(modifier_mask) & modifier) != 0);
+        // On a Mac, ImGui expects the Command key as Super, and turns that into Ctrl.
+        const bool is_command = modifier == ImGuiMod_Ctrl && io.ConfigMacOSXBehaviors;
+        io.AddKeyEvent(is_command ? ImGuiMod_Super : modifier,
+                       (ModifiersOf(modifier_mask) & modifier) != 0);
     }
     const ImGuiKey imgui_key = KeyOf(key, code);
     if (imgui_key != ImGuiKey_None) io.AddKeyEvent(imgui_key, down != 0);

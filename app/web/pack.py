@@ -52,7 +52,7 @@ def script():
     source = b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
                          b"document.head.appendChild(document.createElement('style')).textContent = %s;"
                          % json.dumps(style_sheet("late.css").decode()).encode(),
-                         our_script("storage", "projector", "html", "page", "entries")))
+                         our_script("storage", "projector", "html", "page", "entries", "double_click")))
     return minify(source)
 
 

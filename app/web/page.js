@@ -80,6 +80,14 @@ function fit(module) {
   module._resize_surface(wide, tall, canvas.width, canvas.height, ...windowSize);
 }
 
+// A window that moves to another screen may keep its size in CSS pixels, and so is not resized.
+function watchPixelRatio(view, onChange) {
+  view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener('change', () => {
+    watchPixelRatio(view, onChange);
+    onChange();
+  }, {once: true});
+}
+
 // ---- Drawing with a GPU ----
 
 // In each frame, ImGui's renderer queries the state of the context in order to restore it, and some
@@ -314,7 +322,7 @@ function placeTextInput() {
 }
 
 // Leaves function keys and Ctrl or Alt combinations to the browser, unless the program uses them.
-function isBrowserShortcut(event, held) {
+function isBrowserShortcut(event) {
   if (event.metaKey && !mac) return true;
   if (!(held & 5) && !/^F\d/.test(event.key)) return false;
   if (/^(Control|Alt|Shift|Meta)$/.test(event.key) || event.getModifierState('AltGraph'))
@@ -324,29 +332,53 @@ function isBrowserShortcut(event, held) {
   return !call('is_shortcut', event.key, event.code, held);
 }
 
+// The `key` with which each `code` went down. A modifier may change it before the release, as from
+// "+" to "1" on a Swiss keyboard.
+const pressedKeys = new Map();
+let held = 0;  // The modifiers of the latest key event: Ctrl or Cmd (1), Shift (2) and Alt (4).
+
+// A Mac's browser sends no keyup while Cmd is down (https://github.com/ocornut/imgui/issues/7732).
+function releaseKeys() {
+  for (const [code, name] of pressedKeys) call('key', name, code, 0, 0, held);
+  pressedKeys.clear();
+  wake();
+}
+
 function key(event) {
   if (event.isComposing || event.keyCode === 229) return;
   const down = event.type === 'keydown';
-  const ctrl = mac ? event.metaKey || event.ctrlKey : event.ctrlKey;
-  const held = (ctrl ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0);
-  if (down && hosted && isForHost(event, held)) {
+  const isCharacter = [...event.key].length === 1;
+  // Windows may report AltGr, which types brackets on a German keyboard, as Ctrl and Alt.
+  const usesAltGr = isCharacter && !mac && event.getModifierState('AltGraph');
+  const ctrl = (event.ctrlKey || (mac && event.metaKey)) && !usesAltGr;
+  const alt = event.altKey && !usesAltGr;
+  held = (ctrl ? 1 : 0) | (event.shiftKey ? 2 : 0) | (alt ? 4 : 0);
+  if (mac && event.metaKey) {
+    releaseKeys();
+    setTimeout(releaseKeys);  // After the event "paste", which may follow.
+  }
+  if (down && hosted && isForHost(event)) {
     event.preventDefault();
     const {key, code, keyCode, shiftKey} = event;
     return tellParent({key: {key, code, keyCode, shiftKey}});
   }
-  if (down && isBrowserShortcut(event, held)) return;
-  const text = call('key', event.key, event.code, down ? 1 : 0, event.repeat ? 1 : 0, held);
+  if (down && isBrowserShortcut(event)) return;
+  // After that release, a repeat would be another press, and would close what the first has opened.
+  if (event.repeat && mac && event.metaKey) return event.preventDefault();
+  const name = (!down || event.repeat) && pressedKeys.get(event.code) || event.key;
+  down ? pressedKeys.set(event.code, name) : pressedKeys.delete(event.code);
+  const text = call('key', name, event.code, down ? 1 : 0, event.repeat ? 1 : 0, held);
   wake();
   if (!down) return;
   if (isTab(event) && isRunning && !program._takes_tab(event.shiftKey ? 1 : 0)) {
     // After the program's last control, the browser moves the focus on, and gets the key's release.
     return void call('key', event.key, event.code, 0, 0, 0);
   }
-  const sign = [...event.key].length === 1 && !ctrl;
+  const sign = isCharacter && !ctrl;
   if (text && sign) return textInput.focus({preventScroll: true});  // It receives the character.
   const pastes = ctrl && event.key.toLowerCase() === 'v';
   if (!pastes) event.preventDefault();
-  if (sign && !event.altKey) call('text', event.key);
+  if (sign && !alt) call('text', event.key);
 }
 document.addEventListener('keydown', event => {
   const isOnCanvas = event.target === textInput || (event.target === canvas && hasLayout('drawn'));
@@ -662,7 +694,7 @@ let isOnSlide = false;
 
 // Whether the embedding page handles this key. It steps the view with a clicker's keys, and a deck
 // also needs those that blank the screen or show all slides.
-function isForHost({key, shiftKey}, held) {
+function isForHost({key, shiftKey}) {
   if (held & 5) return false;
   if (/^Page(Up|Down)$/.test(key)) return true;
   if (shiftKey && /^Arrow(Left|Right)$/.test(key)) return false;  // A small step.
@@ -894,7 +926,7 @@ function instantiate(compiled) {
 
 function callMain(module) {
   const likes = what => matchMedia(`(prefers-${what})`).matches;
-  const circumstances = (embedded ? 'embedded ' : '') + (store?.hasOtherTabs ? 'other-tabs ' : '') +
+  const circumstances = (embedded ? 'embedded ' : '') + (mac ? 'mac ' : '') + (store?.hasOtherTabs ? 'other-tabs ' : '') +
                 (likes('color-scheme: dark') ? 'dark ' : '') +
                 (matchMedia('(pointer: coarse)').matches ? 'touch ' : '') +
                 (likes('reduced-motion: reduce') ? 'still' : '');
@@ -920,7 +952,9 @@ function run(module) {
   program = module;
   isRunning = true;
   // An observer must not resize what it observes, so the HTML waits for the next frame.
-  new ResizeObserver(() => { fit(program); draw({keepsHtml: true}); wake(); }).observe(canvas);
+  const refit = () => { fit(program); draw({keepsHtml: true}); wake(); };
+  new ResizeObserver(refit).observe(canvas);
+  watchPixelRatio(window, refit);
   progressBar.hidden = true;
   wake();
   resolveRunning();

@@ -27,13 +27,6 @@ constexpr int kCtrl = ImGuiMod_Ctrl;
 constexpr int kShift = ImGuiMod_Shift;
 constexpr int kAlt = ImGuiMod_Alt;
 
-// On macOS, Dear ImGui reports the Command key as Ctrl.
-#ifdef __APPLE__
-constexpr const char* kCtrlName = "Cmd ";
-#else
-constexpr const char* kCtrlName = "Ctrl ";
-#endif
-
 // ---- Helpers for building the table ----
 
 KeyChord Repeating(KeyChord chord) {
@@ -43,6 +36,11 @@ KeyChord Repeating(KeyChord chord) {
 
 KeyChord Global(KeyChord chord) {
     chord.is_global = true;
+    return chord;
+}
+
+KeyChord ForMac(KeyChord chord) {
+    chord.is_usual_on_mac = true;
     return chord;
 }
 
@@ -216,7 +214,7 @@ std::vector<ActionSpec> HistoryActions() {
                    });
     ActionSpec redo =
         MakeAction(_("Redo"), _("Repeat the action that was undone."),
-                   {Repeating(kCtrl | ImGuiKey_Y), Repeating(kCtrl | kShift | ImGuiKey_Z)},
+                   {Repeating(kCtrl | ImGuiKey_Y), ForMac(Repeating(kCtrl | kShift | ImGuiKey_Z))},
                    PostsCommand(sim::Redo{}), [](const View& view) {
                        if (view.app_state.narration.task_is_rewound) return MsgId();
                        return view.app_state.redo_text.empty() ? _("Nothing to redo.") : MsgId();
@@ -509,7 +507,7 @@ std::vector<ActionSpec> AppearanceActions() {
         Switch(_("Suggestions"), _("Suggest what to try next in the sandbox."),
                &Settings::shows_suggestions),
         Switch(_("Single-key shortcuts"),
-               _("Use letters, digits and punctuation as shortcuts, without Ctrl."),
+               _("Use single letters, digits and punctuation as shortcuts."),
                &Settings::uses_single_key_shortcuts),
         MakeAction(_("Zoom in"), resize_description,
                    {Global(Repeating(kCtrl | ImGuiKey_Equal)),
@@ -530,8 +528,10 @@ std::vector<ActionSpec> AppearanceActions() {
         // Presentation remotes send one of these two keys.
         Switch(_("Blank the screen"), _("Show a black screen until the next key or click."),
                &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),
-        Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
-               {Global(ImGuiKey_F11)}),
+        // On a Mac, F11 shows the desktop.
+        WithId(Action::kFullScreen,
+               Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
+                      {Global(ImGuiKey_F11), ForMac(Global(kCtrl | kShift | ImGuiKey_F))})),
         SwapScreensAction(),
     };
 }
@@ -714,9 +714,17 @@ void Perform(const View& view, Action action) {
 
 // ---- The keyboard ----
 
+static bool IsFunctionKey(int key) {
+    return key >= ImGuiKey_F1 && key <= ImGuiKey_F12;
+}
+
 std::string ShortcutLabel(const ActionSpec& spec, Language language) {
     if (spec.chords.empty()) return {};
-    const KeyChord& chord = spec.chords.front();
+    // Dear ImGui then reports the Command key as Ctrl.
+    const bool is_mac =
+        ImGui::GetCurrentContext() != nullptr && ImGui::GetIO().ConfigMacOSXBehaviors;
+    const auto for_mac = std::ranges::find_if(spec.chords, &KeyChord::is_usual_on_mac);
+    const KeyChord& chord = is_mac && for_mac != spec.chords.end() ? *for_mac : spec.chords.front();
     if (chord.character != 0) return {chord.character};
     const auto key = static_cast<ImGuiKey>(chord.keys & ~ImGuiMod_Mask_);
     const auto key_name = [&]() -> std::string {
@@ -733,15 +741,21 @@ std::string ShortcutLabel(const ActionSpec& spec, Language language) {
                 return "-";
             case ImGuiKey_Equal:
                 return "+";
+            // A MacBook has these keys only with Fn.
+            case ImGuiKey_Home:
+                return is_mac ? "Fn ←" : "Home";
+            case ImGuiKey_End:
+                return is_mac ? "Fn →" : "End";
             default:
-                return ImGui::GetKeyName(key);
+                return (is_mac && IsFunctionKey(key) ? "Fn " : "") +
+                       std::string(ImGui::GetKeyName(key));
         }
     };
     const auto modifier_prefix = [&](int modifier, const char* text) {
         return (chord.keys & modifier) != 0 ? text : "";
     };
-    return std::string(modifier_prefix(kCtrl, kCtrlName)) + modifier_prefix(kShift, "Shift ") +
-           key_name();
+    return std::string(modifier_prefix(kCtrl, is_mac ? "Cmd " : "Ctrl ")) +
+           modifier_prefix(kShift, "Shift ") + key_name();
 }
 
 std::string ShortcutLabel(Action action, Language language) {
@@ -773,8 +787,7 @@ bool IsPressed(const KeyChord& chord) {
 
 // Returns whether a text field ignores this shortcut: function keys and Ctrl combinations.
 bool LeavesTextAlone(const KeyChord& chord) {
-    const int key = chord.keys & ~ImGuiMod_Mask_;
-    return (chord.keys & kCtrl) != 0 || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
+    return (chord.keys & kCtrl) != 0 || IsFunctionKey(chord.keys & ~ImGuiMod_Mask_);
 }
 
 // Returns whether the shortcut of `spec` works although a dialog covers the run.
@@ -848,22 +861,26 @@ void HandleEscape(const View& view) {
         ui.why_event_id.reset();
     } else if (ui.fullscreen) {
         // An extra Escape must not reveal the teacher's desktop to the class.
-        ui.toast_text = view.Say(_("Press F11 to leave full screen."));
+        ui.toast_text = view.translator.Say(
+            _("Press {key} to leave full screen."),
+            {{"key", ShortcutLabel(Action::kFullScreen, ui.settings.language)}});
     }
 }
 
 }  // namespace
 
 std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui) {
-    for (const KeyChord& chord : spec.chords) {
-        if (IsEnabled(ui, chord))
-            return ShortcutLabel(ActionSpec{.chords = {chord}}, ui.settings.language);
-    }
-    return {};
+    ActionSpec enabled{.chords = spec.chords};
+    std::erase_if(enabled.chords, [&](const KeyChord& chord) { return !IsEnabled(ui, chord); });
+    return ShortcutLabel(enabled, ui.settings.language);
 }
 
 bool IsDigitPressed(const UiState& ui, int digit) {
-    return ui.settings.uses_single_key_shortcuts && IsPressed(ImGuiKey_0 + digit);
+    // A French keyboard types the digits with Shift.
+    const bool is_typed = IsPressed(static_cast<char>('0' + digit));
+    return ui.settings.uses_single_key_shortcuts &&
+           (IsPressed(ImGuiKey_0 + digit) || IsPressed(ImGuiKey_Keypad0 + digit) ||
+            (is_typed && IsPressed(kShift | (ImGuiKey_0 + digit))));
 }
 
 bool IsJobActive(const View& view) {
@@ -871,8 +888,10 @@ bool IsJobActive(const View& view) {
 }
 
 bool IsModalOpen(const View& view) {
+    // The legend stays beside the picture, and follows the run.
+    const auto is_modal = [](Dialog dialog) { return dialog != Dialog::kLegend; };
     return view.app_state.damaged_file_error != nullptr || IsJobActive(view) ||
-           view.screen() != Screen::kRun || !view.ui.dialogs.empty();
+           view.screen() != Screen::kRun || std::ranges::any_of(view.ui.dialogs, is_modal);
 }
 
 // The slide number that is being typed. It counts while the toast still shows `prompt`.
@@ -890,10 +909,8 @@ static bool HandleSlideKeys(const View& view) {
     std::string& toast = view.ui.toast_text;
     TypedSlideNumber& typed = view.ViewState<TypedSlideNumber>();
     if (toast != typed.prompt) typed = {};
-    const bool takes_digits =
-        view.ui.settings.uses_single_key_shortcuts && !view.subject.asks_for_target;
-    for (int digit = 0; digit <= 9 && takes_digits; ++digit) {
-        if (!IsPressed(ImGuiKey_0 + digit) && !IsPressed(ImGuiKey_Keypad0 + digit)) continue;
+    for (int digit = 0; digit <= 9 && !view.subject.asks_for_target; ++digit) {
+        if (!IsDigitPressed(view.ui, digit)) continue;
         typed.number = (10 * typed.number + static_cast<std::size_t>(digit)) % kNumberLimit;
         toast = typed.prompt = view.translator.Say(_("Press Enter to go to slide {n}."),
                                                    {{"n", std::to_string(typed.number)}});

@@ -23,8 +23,9 @@ namespace render::views {
 struct KeyChord {
     ImGuiKeyChord keys = ImGuiKey_None;
     char character = 0;
-    bool repeats = false;    // Repeats while the key is held.
-    bool is_global = false;  // Also works in dialogs and while typing.
+    bool repeats = false;          // Repeats while the key is held.
+    bool is_global = false;        // Also works in dialogs and while typing.
+    bool is_usual_on_mac = false;  // A Mac shows it instead of the action's first shortcut.
 
     KeyChord(ImGuiKeyChord key_chord) : keys(key_chord) {}  // NOLINT(google-explicit-constructor)
     KeyChord(char typed_character)
@@ -84,6 +85,7 @@ enum class Action : std::uint8_t {
     kStartPresenting,
     kAllSlides,
     kPresenterView,
+    kFullScreen,
     kSwapScreens,
     kLanguage,
     kSandbox,
@@ -176,8 +178,8 @@ struct TypedInput {
 // Runs a line as if it were typed in the palette, or shows its error.
 void RunTypedLine(const View& view, std::string_view line);
 
-// Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格", or
-// "" if it has none.
+// Returns the localized label of the action's first shortcut, such as "Ctrl K", "Cmd K" on a Mac,
+// or "空格"; "" if it has none.
 [[nodiscard]] std::string ShortcutLabel(const ActionSpec& spec, Language language);
 [[nodiscard]] std::string ShortcutLabel(Action action, Language language);
 // The same for the first shortcut that the user has not switched off.

@@ -40,7 +40,6 @@ struct MenuState {
     std::size_t selected_row = kNoRow;   // Selected with the arrow keys.
     std::optional<Slot> focused_chip{};  // The server that Tab has reached, instead of a row.
     std::vector<MenuRow> first_rows{};   // Those that the submenu had when it opened.
-    bool was_closed_by_row = false;      // Until the next single click.
     std::size_t lesson_page = 0;         // `Narration::page` when the menu opened.
 };
 
@@ -241,7 +240,6 @@ void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     }
     if (row.submenu) return GoToSubmenu(view, state, *row.submenu);
     PerformMenuRow(view, row);
-    state.was_closed_by_row = true;
     ImGui::CloseCurrentPopup();
 }
 
@@ -255,16 +253,6 @@ void KeepFirstRows(MenuState& state, Menu& menu) {
         if (current != current_rows.end()) row.intent = current->intent;
         row.disabled_reason =
             current != current_rows.end() ? current->disabled_reason : _("No longer possible.");
-    }
-}
-
-// Keeps the rest of a double click on a row from whatever was below the menu, such as the timeline.
-void AbsorbRepeatedClick(MenuState& state) {
-    if (!state.was_closed_by_row || !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
-    state.was_closed_by_row = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) > 1;
-    if (state.was_closed_by_row) {
-        ImGui::SetKeyOwner(ImGuiKey_MouseLeft, ImGui::GetID(kMenuId),
-                           ImGuiInputFlags_LockUntilRelease);
     }
 }
 
@@ -326,8 +314,7 @@ void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float
                         view.Say(menu.hint), FontKind::kRegular, theme.font_size.small,
                         theme.text_muted, width - 2 * theme.spacing.small);
     }
-    if (activated_row != nullptr && !IsRepeatedClick())
-        ActivateMenuRow(view, state, *activated_row);
+    if (activated_row != nullptr) ActivateMenuRow(view, state, *activated_row);
 }
 
 // ---- In a lesson ----
@@ -526,7 +513,6 @@ void PerformMenuRow(const View& view, const MenuRow& row) {
 void DrawMenu(const View& view) {
     UiState& ui = view.ui;
     auto& state = view.ViewState<MenuState>();
-    AbsorbRepeatedClick(state);
     if (ui.picture.menu_target.kind == TargetKind::kNone) {
         ui.picture.menu_popup_opened = false;
         return;

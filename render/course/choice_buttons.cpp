@@ -51,7 +51,8 @@ class ChoiceButtons {
                 continue;
             }
             const std::string id = "###choice-" + std::to_string(i + 1);
-            const bool clicked = InvisibleButtonAt(id.c_str(), box);
+            const bool clicked = InvisibleButtonAt(id.c_str(), box, choice.text.english());
+            NameAction(choice.is_selected ? "on" : std::to_string(narration_.page));
             const bool hovered = ImGui::IsItemHovered();
             FramedRect(*canvas_, box, theme_.corner_radius,
                        hovered ? theme_.hover_fill : theme_.button_fill,

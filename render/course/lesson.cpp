@@ -263,7 +263,7 @@ class NarrationStrip {
             size.x = std::max(size.x, canvas_->MeasureText(line, style).x + 2 * padding.x);
         at.x -= size.x * AlignFraction(style.align);
         const Rect box{at, at + size};
-        if (InvisibleButtonAt("###action-button", box)) AdvanceNarration(view_);
+        if (InvisibleButtonAt("###action-button", box, text.content)) AdvanceNarration(view_);
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         FramedRect(*canvas_, box, theme_.corner_radius_large,
                    ImGui::IsItemHovered() ? theme_.hover_fill : theme_.accent_soft,
@@ -393,7 +393,7 @@ class NarrationStrip {
         const Rect button{{x - half_width, free_area.min.y}, {x + half_width, free_area.max.y}};
         style.size *= std::min((button.width() - 2 * theme_.spacing.small) / label_width, 1.0F);
         const bool returns = narration_.in_side_run;
-        if (InvisibleButtonAt(returns ? "###tell-return" : "###tell-on", button))
+        if (InvisibleButtonAt(returns ? "###tell-return" : "###tell-on", button, label))
             returns ? ReturnToOrigin(view_) : AdvanceNarration(view_);
         canvas_->FillRect(button, theme_.corner_radius, theme_.accent);
         if (ImGui::IsItemHovered()) {

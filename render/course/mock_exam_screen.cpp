@@ -66,6 +66,14 @@ void StartNewExam(const View& view) {
     ui.progress.exam = {.time = ui.progress.Tick(), .seed = exam.seed, .lesson_numbers = lessons};
 }
 
+void AskForNewExam(UiState& ui) {
+    ui.Open(Confirmation{
+        .title = _("Start a new exam?"),
+        .paragraphs = {_("It replaces this exam, with your answers and their explanations.")},
+        .button_label = _("New exam"),
+        .intent = ReplaceExam{}});
+}
+
 // Takes over the exam that an earlier visit or another tab has begun, and the answers given there.
 void FollowSavedExam(const View& view) {
     UiState& ui = view.ui;
@@ -329,7 +337,7 @@ void DescribeExam(Form& form) {
     form.Footer();
     if (IsAtLastOpenQuestion(exam)) WarnOfSkippedQuestions(form, exam);
     const DialogButton back_button =
-        shows_score ? DialogButton{"###again", _("New exam"), [&] { StartNewExam(form.view); }}
+        shows_score ? DialogButton{"###again", _("New exam"), [&] { AskForNewExam(ui); }}
         : exam.is_submitted
             ? DialogButton{"###back", _("Back to the score"), [&] { exam.page_index = count; }}
             : DialogButton{"###back", _("Back"), [&] { exam.page_index -= 1; },
@@ -371,6 +379,7 @@ void HandleExamKeys(UiState& ui) {
 }  // namespace
 
 void DrawMockExamScreen(const View& view, const Rect& area) {
+    if (view.ui.pending_intents.Take<ReplaceExam>()) StartNewExam(view);
     FollowSavedExam(view);
     if (view.ui.dialogs.empty()) HandleExamKeys(view.ui);
     // The text is as large as that of a lesson, unless the window is small or enlarged already.

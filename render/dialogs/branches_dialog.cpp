@@ -195,8 +195,7 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     if (row.DrawIconButton(
             "###prune", Icon::kBin,
             why_not_deletable != nullptr ? why_not_deletable : view.Say(_("Delete this branch")),
-            why_not_deletable == nullptr) &&
-        !IsRepeatedClick()) {
+            why_not_deletable == nullptr)) {
         view.Do(raft::sim::PruneBranch{branch.name});
     }
     if (is_current &&
@@ -225,8 +224,7 @@ void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
         view.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = text});
         view.ui.Close(Dialog::kBranches);
     }
-    if (row.DrawIconButton("###unmark", Icon::kCross, view.Say(_("Remove this bookmark"))) &&
-        !IsRepeatedClick()) {
+    if (row.DrawIconButton("###unmark", Icon::kCross, view.Say(_("Remove this bookmark")))) {
         view.Do(raft::sim::RemoveBookmark{text});
     }
     row.DrawLeadingIcon(Icon::kStar, theme.accent);
@@ -347,12 +345,8 @@ void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
 
 void DrawConfirmation(const View& view, Vec2 /*screen*/) {
     const Confirmation& question = view.ui.DialogState<Confirmation>();
-    // The second click of a double click on a Save button below is no answer.
-    const auto confirm = [&] {
-        if (!IsRepeatedClick()) view.PostIntent(Confirm{});
-    };
     std::vector<DialogButton> buttons{
-        {"###confirm", question.button_label, confirm},
+        {"###confirm", question.button_label, [&] { view.PostIntent(Confirm{}); }},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
     const auto save = [&] {
         view.Open(Screen::kRun);

@@ -42,7 +42,7 @@ void DescribeLessonLink(Form& form, const MenuRow& row) {
 void DescribeOption(Form& form, const MenuRow& row) {
     const View& view = form.view;
     const auto perform_if = [&](bool is_operated, const MenuRow& chosen) {
-        if (is_operated && !IsRepeatedClick()) PerformMenuRow(view, chosen);
+        if (is_operated) PerformMenuRow(view, chosen);
     };
     const bool is_enabled = row.disabled_reason.empty();
     const std::string note =

@@ -107,7 +107,10 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const bool primary = enabled && button.action == Action::kPropose;
     const bool is_on = IsSwitchedOn(view, button).value_or(false);
     // A disabled button still takes clicks, so that a tap shows the reason.
-    const bool clicked = InvisibleButtonAt(button.id, box);
+    const bool clicked = InvisibleButtonAt(button.id, box, is_on ? "on" : "");
+    // Crashing the next server is another action. A request is the same, wherever it goes.
+    if (button.action != Action::kPropose && button.action != Action::kRead)
+        NameAction(ActionLabel(view, button));
     const bool hovered = ImGui::IsItemHovered();
     if (hovered && view.shows_tooltips) {
         // This pivot keeps the tooltip inside the window.
@@ -140,10 +143,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     if (button.action == Action::kMembers) submenu = Submenu::kMembers;
     const bool closes_menu =
         submenu && submenu == view.ViewState<ClusterMenuRequest>().closed_by_current_click;
-    // A double click on Crash must not crash the next server too. Requests can be repeated.
-    const bool is_slip = IsRepeatedClick() && !submenu && button.action != Action::kPropose &&
-                         button.action != Action::kRead;
-    if (clicked && !closes_menu && !is_slip) Perform(view, spec);
+    if (clicked && !closes_menu) Perform(view, spec);
 }
 
 std::string WaitingText(const View& view, const raft::MembershipChange& change) {
@@ -205,9 +205,7 @@ void DrawSuggestion(const View& view, const Rect& rect) {
             FittedStyle(canvas, label, {theme.accent, theme.font_size.body, FontKind::kSemiBold},
                         rect.width() - theme.spacing.large, 1);
         const Vec2 at = rect.center() - Vec2{canvas.MeasureText(label, style).x / 2, 0};
-        // The second click of a double click would take the step after this one.
-        if (TextLink(view, "###try-next", label, at, style).clicked && !IsRepeatedClick())
-            view.Do(suggestion->command);
+        if (TextLink(view, "###try-next", label, at, style).clicked) view.Do(suggestion->command);
     }
     EndPanel();
 }
@@ -228,9 +226,9 @@ void DrawWaitingChange(const View& view, const Rect& row) {
     canvas.Text(at, text, style);
     at.x += canvas.MeasureText(text, style).x + theme.spacing.medium;
     style.color = theme.accent;
-    if (TextLink(view, "###cancel-change", view.Say(_("Cancel")), at, style).clicked &&
-        !IsRepeatedClick())
+    if (TextLink(view, "###cancel-change", view.Say(_("Cancel")), at, style).clicked)
         view.Do(raft::sim::Cancel{changes.back().id});
+    NameAction(std::to_string(changes.back().id));
 }
 
 float ActionBarHeight(const View& view, float width) {

@@ -359,7 +359,6 @@ struct TopBarState {
     float tools_x = 0;
     bool shows_navigation = true;  // If false, the main menu lists the navigation instead.
     int frame_number = -1;         // ImGui's, when the bar was last drawn.
-    Action last_clicked = Action::kOther;
 };
 
 // Fills the bar from both ends. As the window narrows, the pills shorten, the app's name
@@ -417,12 +416,8 @@ class TopBar {
     // The button is underlined if it is the `current` section.
     void DrawButton(const TopBarButton& button, const Rect& box, bool current = false) {
         const Action action = button.action;
-        if (InvisibleButtonAt(button.id, box)) {
-            // The first click of a double click may have put another button under the pointer.
-            Action& last_clicked = view_.ViewState<TopBarState>().last_clicked;
-            if (!IsRepeatedClick()) last_clicked = action;
-            if (last_clicked == action) Perform(view_, action);
-        }
+        if (InvisibleButtonAt(button.id, box, IsOn(view_, action) ? "on" : ""))
+            Perform(view_, action);
         TextStyle style = style_;
         if (ImGui::IsItemHovered() || IsOn(view_, action)) style.color = theme_.text;
         ActionTooltip(view_, action);
@@ -831,6 +826,7 @@ class PlaybackRow {
                             : primary ? theme_.text_on_accent
                                       : theme_.text;
         if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
+        NameAction(view_.Say(label));
         ActionTooltip(view_, action);
         canvas_.Text(box.center(), view_.Say(label),
                      {color, theme_.font_size.body, FontKind::kSemiBold, Align::kCenter});
@@ -839,9 +835,7 @@ class PlaybackRow {
     // Draws a borderless button. Clicking a disabled one shows the reason.
     void Link(const char* id, Action action, const Rect& box) {
         const bool on = IsOn(view_, action);
-        // The first click of a double click may have closed a menu that lay over Start over.
-        const bool is_slip = action == Action::kRestart && IsRepeatedClick();
-        if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}) && !is_slip)
+        if (TextButton(view_, id, "", box, {.is_on = on, .borderless = true}))
             Perform(view_, action);
         if (action == Action::kUndo && !view_.app_state.undo_text.empty() &&
             ImGui::IsItemHovered()) {

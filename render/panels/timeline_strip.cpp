@@ -251,10 +251,8 @@ std::vector<StripFork> StripForks(const View& view) {
 // Lets the last item seek to `time_at(x)` while it is clicked or dragged.
 void SeekWithPointer(const View& view, const std::function<Micros(float x)>& time_at) {
     if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
+    NameAction();
     if (!ImGui::IsItemActive()) return;
-    // The first click of a double click may have closed a menu that lay over the timeline.
-    const bool is_first_click = ImGui::GetMouseClickedCount(ImGuiMouseButton_Left) == 1;
-    if (!is_first_click && ImGui::GetIO().MouseDelta.x == 0) return;
     const auto run_end = static_cast<Micros>(EndOfRun(view));
     view.PostIntent(GoToTime{Clamp<Micros>(time_at(ImGui::GetMousePos().x), 0, run_end)});
 }

@@ -566,6 +566,12 @@ std::vector<std::string> ServerNames(const AppState& app_state, Screen screen) {
                                                 : std::vector<std::string>();
 }
 
+// Returns a number that differs for each screen and each dialog on it.
+int PlaceNumber(Screen screen, const UiState& ui) {
+    const int dialog = ui.dialogs.empty() ? 0 : 1 + static_cast<int>(ui.dialogs.back());
+    return static_cast<int>(screen) + 256 * dialog;
+}
+
 // Notes the input device, and starts the frame of the keyboard focus.
 void BeginInput(UiState& ui, Screen screen) {
     const ImGuiIO& io = ImGui::GetIO();
@@ -634,11 +640,12 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Theme& theme = ui_context.theme;
     std::vector<Intent> intents;
     ui.needs_another_frame = false;
+    const Screen screen = app_state.places.back().screen;
+    FilterDoubleClick(PlaceNumber(screen, ui));
     if (ui.is_screen_blank) {
         DrawBlankScreen(ui);
         return intents;
     }
-    const Screen screen = app_state.places.back().screen;
     // A copy, because drawing may replace the history's cluster.
     const std::vector<std::string> names = ServerNames(app_state, screen);
     View context{ui_context,

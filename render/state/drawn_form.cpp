@@ -151,7 +151,8 @@ class DrawnForm final : public Form {
                                          .is_on = look.is_on == true,
                                          .borderless = look.is_link,
                                          .enabled = look.is_enabled});
-        if (!look.tooltip.empty()) TooltipForLastItem(view, view.Say(look.tooltip));
+        NameAction(text);
+        if (!look.tooltip.empty()) TooltipForLastItem(view, Say(look.tooltip).c_str());
         style.size *= Clamp((box.width() - theme_.spacing.tight) / text_width, 0.5F, 1.0F);
         if (view.shows_controls) canvas.Text(box.center(), text, style);
         return Noted(pressed);
@@ -194,6 +195,7 @@ class DrawnForm final : public Form {
         }
         const std::string key = KeyOf(label, look.id);
         const bool pressed = look.is_enabled && Press(key, box, /*highlights=*/!look.is_answer);
+        if (look.is_enabled) NameAction(is_chosen ? "on" : Say(label));
         const Vec2 mark{box.min.x + padding + mark_width / 2, box.min.y + inset + line_height / 2};
         (kind == ChoiceKind::kOneOf    ? DrawRadioButton
          : kind == ChoiceKind::kManyOf ? DrawCheckBox
@@ -286,6 +288,7 @@ class DrawnForm final : public Form {
         const Rect box = Block(title.height + text.height + link.height + 2 * padding, 0);
         const std::string key = row.is_button ? KeyOf(row.title, row.id) : "";
         const bool pressed = row.is_button && Press(key, box);
+        if (row.is_button) NameAction(row.is_expanded == true ? "on" : Say(row.title));
         if (row.is_button && row.is_expanded) RevealOpenedFold(row, key, box, pressed);
         ImguiCanvas canvas = WindowCanvas(view);
         if (!row.is_compact)

@@ -68,7 +68,7 @@ struct FormButtonStyle {
     bool is_enabled = true;
     std::optional<bool> is_on{};  // Set if it stays pressed, as a tab does.
     float share = 0;              // Unless 0, it is large, and has this fraction of the line.
-    MsgId tooltip{};
+    FormText tooltip{};
     std::string id{};
 };
 

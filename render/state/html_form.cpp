@@ -136,7 +136,7 @@ class HtmlForm final : public Form {
                             {{"class", css_class},
                              {"aria-pressed", style.is_on ? AriaState(*style.is_on) : ""},
                              {"aria-disabled", style.is_enabled ? "" : "true"},
-                             {"title", view.Say(style.tooltip)}}) &&
+                             {"title", Say(style.tooltip)}}) &&
                style.is_enabled;
     }
 

@@ -355,12 +355,15 @@ struct TakeScreenshot {
 
 struct SwapScreens {};  // Moves the slide, or the full-screen window, to the other monitor.
 
+struct ReplaceExam {};  // Begins a new mock exam in place of the graded one.
+
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-using UiIntent = std::variant<OpenScreen, SetPresentMode, ShowAllPanels, Select, AskWhy, ShowWhyNot,
-                              ShowBranches, ShowLegend, PlaceServers, Explain, OpenModelChecker,
-                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster,
-                              ShowRuleHandler, TakeScreenshot, SwapScreens, ToggleTheme>;
+using UiIntent =
+    std::variant<OpenScreen, SetPresentMode, ShowAllPanels, Select, AskWhy, ShowWhyNot,
+                 ShowBranches, ShowLegend, PlaceServers, Explain, OpenModelChecker, ShowExperiment,
+                 ShowRules, EditDisk, ReconstructCluster, ShowRuleHandler, TakeScreenshot,
+                 SwapScreens, ReplaceExam, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two screens (app/shell/dispatch.cpp) ----
 

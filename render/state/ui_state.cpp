@@ -157,6 +157,7 @@ struct UiIntentHandler {
         ui.screenshot = take;
     }
     void operator()(SwapScreens swap) const { ui.pending_intents.Put(swap); }
+    void operator()(ReplaceExam replace) const { ui.pending_intents.Put(replace); }
     void operator()(ToggleTheme /*intent*/) const {
         ui.settings.theme = static_cast<ThemeKind>((static_cast<int>(ui.settings.theme) + 1) % 3);
     }

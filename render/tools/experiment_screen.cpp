@@ -314,6 +314,9 @@ class ExperimentScreen {
     // ---- The controls ----
 
     void AddButtons(Form& form) {
+        // The footer grows upward, so that a line above the buttons does not move them.
+        if (state_.shows_save_notice)
+            form.Paragraph(view_.app_state.notice.text, {.is_small = true, .is_announced = true});
         std::vector<verify::ExperimentConfig>& configs = plan_.configs;
         if (form.Button(_("Pin these settings"),
                         {.is_enabled = configs.size() < verify::kConfigsMax}))
@@ -330,8 +333,6 @@ class ExperimentScreen {
         if (view_.app_state.can_write_pdf) add_save_button(_("Save PDF"), ".pdf");
         add_save_button(_("Save CSV"), ".csv");
         if (form.Button(_("Copy link"))) view_.PostIntent(CopyLink{});
-        if (state_.shows_save_notice)
-            form.Paragraph(view_.app_state.notice.text, {.is_small = true, .is_announced = true});
     }
 
     [[nodiscard]] bool Applies(const ParameterSlider& slider) const {

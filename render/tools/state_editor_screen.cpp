@@ -15,6 +15,7 @@
 #include "raft/verify/reconstruct/reconstruction.h"
 #include "raft/verify/reconstruct/state_table.h"
 #include "raft/verify/reconstruct/table_paste.h"
+#include "render/actions/actions.h"
 #include "render/dialogs/dialogs.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/parts/log_row.h"
@@ -935,10 +936,15 @@ class StateEditorScreen {
 
     void AddRunButton(Form& form, const MsgId& label) {
         const bool is_primary = ready() && !HasAnswer(Reconstruction::Answer::kReachable);
-        if (form.Button(label, {.is_primary = is_primary,
-                                .is_enabled = ready(),
-                                .tooltip = _("Shortcut: Ctrl+Enter"),
-                                .id = "Run"}))
+        if (form.Button(
+                label,
+                {.is_primary = is_primary,
+                 .is_enabled = ready(),
+                 .tooltip = raft::FormatText(
+                     _("Shortcut: {keys}"),
+                     {{"keys", ShortcutLabel(ActionSpec{.chords = {ImGuiMod_Ctrl | ImGuiKey_Enter}},
+                                             view_.ui)}}),
+                 .id = "Run"}))
             Run();
     }
 

@@ -1,5 +1,6 @@
 # Canvases, themes and controls that know nothing of Raft.
 raftarium_library(render_widgets
+    double_click.cpp
     icons.cpp
     keyboard_focus.cpp
     svg_canvas.cpp

@@ -329,6 +329,7 @@ std::optional<float> Slider(const UiContext& ui_context, const char* id, const R
     if (!ui_context.shows_controls) return std::nullopt;
     const Theme& theme = ui_context.theme;
     PointerAreaAt(id, rect);
+    NameAction();
     const float knob_radius = 7 * theme.scale;
     const float start = rect.min.x + knob_radius;
     const float length = rect.width() - 2 * knob_radius;
@@ -348,14 +349,11 @@ std::optional<float> Slider(const UiContext& ui_context, const char* id, const R
     return dragged_fraction;
 }
 
-bool InvisibleButtonAt(const char* id, const Rect& rect) {
+bool InvisibleButtonAt(const char* id, const Rect& rect, std::string_view label) {
     const bool enter_pressed = AddTabStop(id, rect).activated;
-    return PointerAreaAt(id, rect) || enter_pressed;
-}
-
-bool IsRepeatedClick() {
-    return ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
-           ImGui::GetIO().MouseClickedLastCount[ImGuiMouseButton_Left] > 1;
+    const bool clicked = PointerAreaAt(id, rect);
+    NameAction(label);
+    return clicked || enter_pressed;
 }
 
 bool PointerAreaAt(const char* id, const Rect& rect) {
@@ -378,7 +376,9 @@ bool IconButton(const UiContext& ui_context, const char* id, Icon icon, const Re
 bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
                 const Rect& rect, ButtonStyle style) {
     if (!ui_context.shows_controls) return false;
-    const bool clicked = style.enabled ? InvisibleButtonAt(id, rect) : PointerAreaAt(id, rect);
+    const bool clicked =
+        style.enabled ? InvisibleButtonAt(id, rect, text) : PointerAreaAt(id, rect);
+    if (style.is_on) NameAction("on");
     ImguiCanvas canvas = WindowCanvas(ui_context);
     DrawFace(canvas, ui_context.theme, rect, style);
     canvas.Text(rect.center(), text,
@@ -399,7 +399,8 @@ LinkResult TextLink(const UiContext& ui_context, const char* id, std::string_vie
     const float width = canvas.MeasureText(text, style).x;
     const bool is_touch_input = ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen;
     const float half = style.size * (is_touch_input ? 1.1F : 0.62F);
-    const bool clicked = InvisibleButtonAt(id, {{at.x, at.y - half}, {at.x + width, at.y + half}});
+    const bool clicked =
+        InvisibleButtonAt(id, {{at.x, at.y - half}, {at.x + width, at.y + half}}, text);
     canvas.Text(at, text, style);
     if (ImGui::IsItemHovered()) {
         const float underline_y = at.y + style.size * 0.42F;

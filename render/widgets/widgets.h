@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "imgui.h"
+#include "render/widgets/double_click.h"
 #include "render/widgets/icons.h"
 #include "render/widgets/imgui_canvas.h"
 #include "render/widgets/keyboard_focus.h"
@@ -104,13 +105,10 @@ void DrawSwitch(Canvas& canvas, const Theme& theme, Vec2 center, bool is_on);
 void TooltipForLastItem(const UiContext& ui_context, const char* text);
 
 // Adds an invisible button that covers `rect`. Returns true when it is clicked, or operated with
-// Tab and Enter.
-[[nodiscard]] bool InvisibleButtonAt(const char* id, const Rect& rect);
+// Tab and Enter. If what it does can change, `label` must say so; see `NameAction`.
+[[nodiscard]] bool InvisibleButtonAt(const char* id, const Rect& rect, std::string_view label = {});
 // The same without a tab stop, for an area in which the pointer's position matters.
 bool PointerAreaAt(const char* id, const Rect& rect);
-// Returns whether this frame ends the second or a later click of a double click. Ignore it where
-// the first click has changed what is under the pointer, or what a button applies to.
-[[nodiscard]] bool IsRepeatedClick();
 
 struct ButtonStyle {
     bool primary = false;     // Filled with the accent color.

@@ -34,7 +34,7 @@ function prelude(
   }
   Object.defineProperty(navigator, 'language', {value: language});
   if (!offline) delete Navigator.prototype.serviceWorker;
-  if (still) window.matchMedia = query => ({matches: query.includes('reduced-motion')});
+  if (still) window.matchMedia = query => ({matches: query.includes('reduced-motion'), addEventListener() {}});
   Object.assign(window, {faults: [], heard: [], queries: 0});
   if (gpu) {
     const {getContext} = HTMLCanvasElement.prototype;

@@ -330,14 +330,14 @@ Result<Done> CheckPandoc() {
     if (!pandoc.start_error()) {
         while (pandoc.has_open_output_pipe() || !pandoc.exit_status()) pandoc.Poll();
         std::pair version{0, 0};
-        // Older versions have 4:3 slides, and no layout for an image with text.
+        // Older versions have 4:3 slides.
         if (std::sscanf(pandoc.stdout_buffer().c_str(), "%*s %d.%d", &version.first,
                         &version.second) == 2 &&
-            version >= std::pair{2, 15})
+            version >= std::pair{2, 17})
             return Done{};
     }
     return Error{
-        _("PowerPoint files need pandoc 2.15 or later; install it from pandoc.org, or export a "
+        _("PowerPoint files need pandoc 2.17 or later; install it from pandoc.org, or export a "
           "PDF")};
 }
 

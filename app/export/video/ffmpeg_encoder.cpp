@@ -110,6 +110,21 @@ const char* FrameRateModeOption() {
     return probe.start_error() || probe.Wait().ok() ? "-fps_mode" : "-vsync";
 }
 
+const char* EncoderOf(VideoFormat format) {
+    return format == VideoFormat::kMp4 ? "libx264" : "libvpx-vp9";
+}
+
+// Returns true if ffmpeg lists its encoders, and `encoder` is not among them. An LGPL build has no
+// libx264.
+bool LacksEncoder(const std::string& encoder) {
+    Subprocess probe(
+        {.arguments = {"ffmpeg", "-hide_banner", "-encoders"}, .stdout_fd = Subprocess::kPipe});
+    if (probe.start_error()) return false;
+    while (probe.has_open_output_pipe() || !probe.exit_status()) probe.Poll();
+    return probe.Wait().ok() &&
+           probe.stdout_buffer().find(" " + encoder + " ") == std::string::npos;
+}
+
 std::vector<std::string> ArgumentsFor(std::uint32_t fps, VideoFormat format,
                                       const std::string& output) {
     std::vector<std::string> arguments{
@@ -121,15 +136,14 @@ std::vector<std::string> ArgumentsFor(std::uint32_t fps, VideoFormat format,
         FrameRateModeOption(), "passthrough", "-enc_time_base", "1/" + std::to_string(fps),
         // Some players seek only to key frames, which encoders space by frames instead of by time.
         "-force_key_frames", "expr:gte(t,n_forced*8)", "-metadata",
-        std::string("comment=") + kMakerMark};
+        std::string("comment=") + kMakerMark, "-c:v", EncoderOf(format)};
     const std::vector<std::string> mp4{
-        "-c:v", "libx264", "-preset", "veryfast", "-tune", "animation", "-crf", "22",
+        "-preset", "veryfast", "-tune", "animation", "-crf", "22",
         // On these drawings, more references and weighted prediction cost time and gain nothing.
         // B-frames cost 60% more time for an 8% smaller file with the same PSNR.
         "-x264-params", "bframes=0:ref=1:weightp=0", "-movflags", "+faststart", "-f", "mp4"};
-    const std::vector<std::string> webm{"-c:v",    "libvpx-vp9", "-crf",     "30",        "-b:v",
-                                        "0",       "-deadline",  "realtime", "-cpu-used", "6",
-                                        "-row-mt", "1",          "-f",       "webm"};
+    const std::vector<std::string> webm{"-crf",      "30", "-b:v",    "0", "-deadline", "realtime",
+                                        "-cpu-used", "6",  "-row-mt", "1", "-f",        "webm"};
     const auto& codec = format == VideoFormat::kMp4 ? mp4 : webm;
     arguments.insert(arguments.end(), codec.begin(), codec.end());
     // ffmpeg seeks in its output at the end, so this must be a file, not a pipe.
@@ -143,6 +157,12 @@ class FfmpegProcess {
 
     [[nodiscard]] Result<Done> Begin(std::uint32_t fps, VideoFormat format) {
         if (auto created = folder_.Check(); !created.ok()) return created;
+        if (LacksEncoder(EncoderOf(format))) {
+            return Error{raft::FormatText(
+                _("this ffmpeg was built without the encoder {encoder}; install a full build, such "
+                  "as one listed at ffmpeg.org/download.html, or export a GIF"),
+                {{"encoder", std::string(EncoderOf(format))}})};
+        }
         // Ctrl+C must reach only this process, which then kills ffmpeg.
         ffmpeg_.emplace(
             Subprocess::Options{.arguments = ArgumentsFor(fps, format, folder_.PathOf(kOutputName)),

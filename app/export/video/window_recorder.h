@@ -17,7 +17,7 @@ namespace views = render::views;
 // Returns a frame of the window as an image. `rgba` is as for `WindowRecorder::AddFrame`.
 [[nodiscard]] Image ImageOfFrame(PixelSize size, std::vector<std::uint8_t> rgba);
 
-// Returns MP4 if ffmpeg can be started, and otherwise GIF.
+// Returns MP4 if ffmpeg is installed and can encode it, and otherwise GIF.
 [[nodiscard]] VideoFormat BestRecordingFormat();
 
 // Another thread encodes the frames and writes the file, so only the destructor blocks. If that
