@@ -115,6 +115,14 @@ function markScrollingBoxes() {
 }
 addEventListener('resize', markScrollingBoxes);
 
+// A media query would measure the window in the browser's font size, and ignore the setting Size.
+function markSmallWindow() {
+  const rem = parseFloat(getComputedStyle(root).fontSize);
+  root.toggleAttribute('data-narrow', innerWidth <= 48 * rem);
+  root.toggleAttribute('data-low', innerHeight <= 20 * rem);
+}
+addEventListener('resize', markSmallWindow);
+
 // Does what the forms have asked for in this frame.
 function followForms() {
   resetChoices();
@@ -200,7 +208,9 @@ function updateParts(texts) {
   const wording = () => content.querySelector('.narration')?.textContent;
   const oldWording = wording();
   kPartSetters.forEach((set, part) => texts[part] === null || set(texts[part]));
-  if (wording() !== oldWording) fitNarration();
+  const hasNewSize = texts[2] !== null;  // Also in the first frame.
+  if (hasNewSize || texts[1] !== null) markSmallWindow();
+  if (hasNewSize || wording() !== oldWording) fitNarration();
   // A visible table may have to be scrolled with the keyboard.
   for (const table of textView.querySelectorAll('.table')) table.tabIndex = hasLayout('shows-text') ? 0 : -1;
   const isNewScreen = layout !== root.classList[0] || title !== document.title;
@@ -261,6 +271,11 @@ document.addEventListener('click', event => {
     control.scrollIntoView({block: 'center'});
   }
   if (key === 'text-view' && hasLayout('drawn')) canvas.focus({preventScroll: true});
+  // In a narrow window, a lesson's text view opens below the screen.
+  if (key === 'text-view' && hasLayout('lesson') && !hasLayout('shows-text')) {
+    for (const keepsHtml of [true, false]) draw({keepsHtml});
+    if (textView.getBoundingClientRect().top > innerHeight / 2) textView.scrollIntoView();
+  }
   // After a click, Space continues the lesson instead of pressing the same button again.
   if (event.detail > 0 && hasLayout('lesson') && control.matches('header *, .navigation .quiet'))
     focusPage();

@@ -262,7 +262,8 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,
                                              {free_box.min, free_box.max - Vec2{0, 14}});
     } else if (drawing != nullptr) {
-        if (is_upright) {
+        // The overview of an upright window has tall pictures on ordinary slides.
+        if (is_upright || drawing->area().height() > kSlideSize.y) {
             const Rect bounds = is_rearranged ? drawing->area() : slide.picture.bounds;
             layout.picture_scale = std::min(
                 {free_box.width() / bounds.width(), free_box.height() / bounds.height(), 1.0F});

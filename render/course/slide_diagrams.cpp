@@ -17,17 +17,18 @@ namespace render::views {
 
 namespace {
 
-constexpr Vec2 kSlideDiagramSize{1184, 530};
+constexpr Vec2 kWideDiagramSize{1184, 530};
+constexpr Vec2 kUprightDiagramSize{720, 800};
 
-// Draws in the coordinates of `kSlideDiagramSize`, scaled to fit an area.
+// Draws in the coordinates of one of these sizes, scaled to fit an area.
 class SlideDiagram {
   public:
-    SlideDiagram(const Theme& theme, Canvas& canvas, Language language, const Rect& area)
+    SlideDiagram(const Theme& theme, Canvas& canvas, Language language, const Rect& area, Vec2 size)
         : theme_(theme),
           canvas_(canvas),
           language_(language),
-          scale_(std::min(area.width() / kSlideDiagramSize.x, area.height() / kSlideDiagramSize.y)),
-          origin_(area.center() - kSlideDiagramSize * (scale_ / 2)) {}
+          scale_(std::min(area.width() / size.x, area.height() / size.y)),
+          origin_(area.center() - size * (scale_ / 2)) {}
 
     // A client above three servers, with the path of one command (§2 of the Raft paper).
     void DrawArchitecture() {
@@ -70,6 +71,40 @@ class SlideDiagram {
         Label({900, 22}, Say(_("4. Return the result")), theme_.accent);
     }
 
+    // The same with a column for each server.
+    void DrawUprightArchitecture() {
+        for (int column = 0; column < 3; ++column) {
+            const float x = 114 + 246 * static_cast<float>(column);
+            Box({{x - 112, 170}, {x + 112, 700}}, theme_.card_fill, theme_.link_color);
+            Label({x - 70, 200}, "S" + std::to_string(column + 1), theme_.text, 38);
+            Box({{x - 96, 230}, {x + 96, 330}}, theme_.panel_fill, theme_.text);
+            Label({x, 280}, raft::ReplaceAll(Say(_("Consensus module")), " ", "\n"), theme_.text);
+            Arrow({{x, 334}, {x, 420}});
+            Label({x - 60, 400}, Say(_("Log")), theme_.text);
+            float left = x - 105;
+            for (const char* const command : {"x=1", "y=5", "x=2"}) {
+                Box({{left, 426}, {left + 68, 490}}, theme_.Term(0).fill, theme_.Term(0).outline);
+                Label({left + 34, 458}, command, theme_.text_on_term, 30);
+                left += 71;
+            }
+            Arrow({{x, 494}, {x, 574}});
+            Box({{x - 105, 580}, {x + 105, 684}}, theme_.panel_fill, theme_.text);
+            Label({x, 612}, Say(_("State machine")), theme_.text, 30);
+            Label({x, 654}, "x=2  y=5", theme_.text_muted);
+            if (column == 0) continue;
+            Arrow({{x - 123, 280}, {x - 148, 280}});
+            Arrow({{x - 123, 280}, {x - 98, 280}});
+        }
+        Box({{260, 2}, {460, 68}}, theme_.panel_fill, theme_.text);
+        Label({360, 35}, Say(_("Client")), theme_.text, 38);
+        Arrow({{360, 70}, {360, 226}});
+        Arrow({{465, 632}, {483, 632}, {483, 152}, {410, 152}, {410, 72}});
+        Label({196, 112}, Say(_("1. Send a command")), theme_.accent);
+        Label({360, 728}, Say(_("2. Agree on its place in every log")), theme_.accent);
+        Label({360, 772}, Say(_("3. Apply in log order")), theme_.accent);
+        Label({570, 112}, Say(_("4. Return the result")), theme_.accent);
+    }
+
     // The leader's configuration over time, and who may decide alone (§6 of the Raft paper).
     void DrawJointConsensus() {
         constexpr float kStartX = 196;
@@ -89,10 +124,7 @@ class SlideDiagram {
         Arrow({{kStartX, kAxisY}, {kEndX, kAxisY}}, theme_.text);
         Label({90, kAxisY}, Say(_("Time")), theme_.text_muted);
         const auto bar = [&](float left, float right, float y, Color color, std::string_view text) {
-            const Rect rect{{left + 3, y - 52}, {right - 3, y + 52}};
-            Box(rect, theme_.panel_fill, color);
-            Box(rect, color.WithAlpha(0.14F), color);
-            Label(rect.center(), text, color, 52);
+            Phase({{left + 3, y - 52}, {right - 3, y + 52}}, color, text);
         };
         Label({90, 100}, Say(_("The leader\nuses")), theme_.text_muted);
         bar(kStartX, kEventXs[0], 100, theme_.quorum_old, "C_old");
@@ -103,6 +135,37 @@ class SlideDiagram {
         Label({(kEventXs[1] + kEventXs[2]) / 2, 280}, Say(_("neither", "configuration")),
               theme_.accent, 44);
         bar(kEventXs[2], kEndX, 280, theme_.quorum_new, "C_new");
+    }
+
+    // The same with the time from top to bottom.
+    void DrawUprightJointConsensus() {
+        constexpr float kStartY = 90;
+        constexpr float kEndY = 796;
+        constexpr float kAxisX = 230;
+        constexpr std::array<float, 4> kEventYs{210, 370, 530, 690};
+        for (std::size_t i = 0; i < kEventYs.size(); ++i) {
+            const float y = kEventYs[i];
+            canvas_.Line(At({kAxisX, y}), At({718, y}),
+                         {theme_.text_muted, 2 * scale_, 6 * scale_, 6 * scale_});
+            canvas_.Disc(At({kAxisX, y}), 9 * scale_, theme_.text);
+            Label({110, y - 22}, i < 2 ? "C_old,new" : "C_new", theme_.text, 40);
+            Label({110, y + 22}, Say(i % 2 == 0 ? _("is appended") : _("is committed")),
+                  theme_.text);
+        }
+        Arrow({{kAxisX, kStartY}, {kAxisX, kEndY}}, theme_.text);
+        Label({kAxisX - 20, 56}, Say(_("Time")), theme_.text_muted);
+        const auto bar = [&](float top, float bottom, float x, Color color, std::string_view text) {
+            Phase({{x - 100, top + 3}, {x + 100, bottom - 3}}, color, text);
+        };
+        Label({370, 40}, Say(_("The leader\nuses")), theme_.text_muted);
+        bar(kStartY, kEventYs[0], 370, theme_.quorum_old, "C_old");
+        bar(kEventYs[0], kEventYs[2], 370, theme_.text, "C_old,new");
+        bar(kEventYs[2], kEndY, 370, theme_.quorum_new, "C_new");
+        Label({600, 40}, Say(_("May decide\nalone")), theme_.text_muted);
+        bar(kStartY, kEventYs[1], 600, theme_.quorum_old, "C_old");
+        Label({600, (kEventYs[1] + kEventYs[2]) / 2}, Say(_("neither", "configuration")),
+              theme_.accent, 44);
+        bar(kEventYs[2], kEndY, 600, theme_.quorum_new, "C_new");
     }
 
   private:
@@ -121,6 +184,13 @@ class SlideDiagram {
 
     void Box(const Rect& rect, Color fill, Color outline) {
         FramedRect(canvas_, {At(rect.min), At(rect.max)}, 10 * scale_, fill, {outline, 2 * scale_});
+    }
+
+    // The time for which a configuration has a part.
+    void Phase(const Rect& rect, Color color, std::string_view text) {
+        Box(rect, theme_.panel_fill, color);
+        Box(rect, color.WithAlpha(0.14F), color);
+        Label(rect.center(), text, color, 52);
     }
 
     // REQUIRES: at least two points.
@@ -152,11 +222,13 @@ bool IsSlideDiagram(std::string_view view_id) {
 
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area) {
-    SlideDiagram diagram(theme, canvas, language, area);
+    const bool is_upright = area.height() > 0.8F * area.width();
+    SlideDiagram diagram(theme, canvas, language, area,
+                         is_upright ? kUprightDiagramSize : kWideDiagramSize);
     if (view_id == NameOf(raft::sim::SlideTitle::View::kArchitecture)) {
-        diagram.DrawArchitecture();
+        is_upright ? diagram.DrawUprightArchitecture() : diagram.DrawArchitecture();
     } else {
-        diagram.DrawJointConsensus();
+        is_upright ? diagram.DrawUprightJointConsensus() : diagram.DrawJointConsensus();
     }
 }
 

@@ -476,6 +476,7 @@ bool DrawSlideContent(const View& view, const Rect& area, float min_scale) {
 
 void DrawSlidePage(const View& view, Vec2 screen) {
     const Narration& narration = view.app_state.narration;
+    view.ui.shows_upright_slide = FitSlideInto({{}, screen}).size != kSlideSize;
     SlideContent slide = CurrentSlide(view);
     // A task and the feedback on an answer need buttons.
     const bool needs_buttons =

@@ -416,7 +416,7 @@ class TopBar {
     // The button is underlined if it is the `current` section.
     void DrawButton(const TopBarButton& button, const Rect& box, bool current = false) {
         const Action action = button.action;
-        if (InvisibleButtonAt(button.id, box, IsOn(view_, action) ? "on" : ""))
+        if (InvisibleButtonAt(button.id, box, IsOn(view_, action) ? "on" : LabelOf(view_, button)))
             Perform(view_, action);
         TextStyle style = style_;
         if (ImGui::IsItemHovered() || IsOn(view_, action)) style.color = theme_.text;
@@ -682,6 +682,11 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
                                      {{kRestart, kUndo, kRedo, kSmallBack, kBranches, kOptions}},
                                      {{kPresent, kCaption, kLegend, kPalette, kHelp, kSettings}},
                                      {{kRecentWork, kOpen, kSave, kSaveProgress, kShare}}};
+    // A low window has no room for the action bar.
+    if (view.run_layout() == RunLayout::kPanels && view.ui.layout.action_bar.height() == 0) {
+        groups.insert(groups.begin() + 1, {{kPropose, kRead, kCrash, kRestartServer, kSnapshot,
+                                            kMembers, kPartition, kHeal, kRandomFaults}});
+    }
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif
@@ -778,7 +783,7 @@ class PlaybackRow {
         Link("###small-step", Action::kSmallStep, box);
         const Rect clock =
             Slot(free_area_.min.x + theme_.spacing.tight,
-                 Clamp(free_area_.width(), 60 * theme_.scale, kClockWidth * theme_.scale));
+                 Clamp(free_area_.width(), 44 * theme_.scale, kClockWidth * theme_.scale));
         free_area_.min.x = clock.max.x + theme_.spacing.medium;
         DrawClock(view_, clock);
     }

@@ -30,9 +30,12 @@ namespace render::views {
 namespace {
 
 // Returns `UiState::scale` with only as much of the user's enlargement as leaves room for the
-// smallest layout that has the cluster and all playback controls.
-float ScaleThatFits(const UiState& ui, Vec2 window) {
-    const Vec2 smallest = window.x < window.y ? Vec2{336, 540} : Vec2{426, 240};
+// smallest layout that has the cluster and all playback controls. Present mode has no menu that
+// could take the place of the action bar.
+float ScaleThatFits(const UiState& ui, const Place& place, Vec2 window) {
+    const Vec2 smallest = window.x < window.y     ? Vec2{336, 540}
+                          : place.in_present_mode ? Vec2{640, 360}
+                                                  : Vec2{426, 240};
     const float limit =
         std::min(window.x / smallest.x, window.y / smallest.y) / MakeTheme(ui.settings.theme).scale;
     return std::min(ui.scale, std::max(limit, ui.scale / ui.settings.user_ui_scale));
@@ -45,7 +48,7 @@ Theme ThemeFor(const UiState& ui, const Place& place, Vec2 window) {
     const float presentation_scale =
         std::min(window.x / 960, window.y / 540) / MakeTheme(ui.settings.theme).scale;
     const bool is_projected = place.in_present_mode || IsEmbedded(ui);
-    const float scale = ScaleThatFits(ui, window);
+    const float scale = ScaleThatFits(ui, place, window);
     return ThemeWithin(window, ui.settings.theme,
                        is_projected ? std::max(scale, presentation_scale) : scale);
 }

@@ -25,6 +25,9 @@ constexpr float kTalliesHeight = 56;    // Two lines.
 constexpr float kLogRowPreferredHeight = 44;
 constexpr float kLogRowMinHeight = 26;
 constexpr float kDockMinHeight = 236;
+// On a small phone: the tabs, and two rows below them or a goal.
+constexpr float kSlimDockHeight = 84;
+constexpr float kSlimGoalHeight = 130;
 constexpr float kSuggestionHeight = 32;
 
 // Remove a strip of this height from the top or bottom of `remaining_area`, and return it.
@@ -72,8 +75,40 @@ float SizeRatio(Vec2 window) {
     return std::min(window.x / 1280, window.y / 720);
 }
 
+// Returns the height of the stage at which a server's disc has its name and its term.
+float HeightForCluster(const LayoutOptions& options) {
+    constexpr float kNarratedLinesHeight = 62;  // The example's label, and the detail line.
+    const auto count = static_cast<float>(std::clamp<std::size_t>(options.server_count, 5, 9));
+    return (66 + 13 * count + (options.narration_height > 0 ? kNarratedLinesHeight : 0)) *
+           options.scale;
+}
+
+// What gives way to the cluster in a small window.
+struct Savings {
+    bool slim_caption = false;
+    bool no_suggestion = false;
+    bool slim_dock = false;  // On a phone.
+    bool no_action_bar = false;
+    bool no_caption = false;
+};
+
+float CaptionHeight(Vec2 size, const LayoutOptions& options, const Savings& savings,
+                    bool is_phone) {
+    if (options.narration_height > 0)
+        return options.narration_height * (savings.slim_caption && is_phone ? 0.8F : 1);
+    if (!options.shows_caption || savings.no_caption) return 0;
+    const bool is_low_window = size.y < kLowHeight * options.scale;
+    const float height = savings.slim_caption ? (is_phone ? 62.0F : 48.0F)
+                         : is_phone           ? (is_low_window || options.has_goal ? 80.0F : 104.0F)
+                                              : (is_low_window ? 60.0F : 88.0F);
+    // A class reads the caption from afar, so it keeps its share of a large window. Controls do
+    // not.
+    return height * std::max(SizeRatio(size), options.scale);
+}
+
 // With `wide_actions`, the action bar also spans the right column.
-ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_actions = false) {
+ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, const Savings& savings,
+                         bool wide_actions = false) {
     const float scale = options.scale;
     const bool narrow = IsPhoneWidth(size.x, scale);
     const bool is_phone = narrow && size.x < size.y;
@@ -98,26 +133,21 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
                   CutRight(remaining_area, Clamp(preferred_width, 240 * scale, size.x * 0.55F)),
                   options);
     }
-    if (options.action_bar_height && !wide_actions)
+    if (options.action_bar_height && !wide_actions && !savings.no_action_bar)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
-    // A class reads the caption from afar, so it keeps its share of a large window. Controls do
-    // not.
-    const float caption_scale = std::max(SizeRatio(size), scale);
-    const float usual_caption_height =
-        (is_phone ? (is_low_window || options.has_goal ? 80.0F : 104.0F)
-                  : (is_low_window ? 60.0F : 88.0F)) *
-        caption_scale;
-    const float caption_height = options.narration_height > 0 ? options.narration_height
-                                 : options.shows_caption      ? usual_caption_height
-                                                              : 0;
-    const float suggestion_height = options.shows_suggestion ? kSuggestionHeight * scale : 0;
-    if (is_phone) {
-        out.is_compact = true;
-        if (options.shows_side_panels) {
-            out.tabbed_panel = CutBottom(
-                remaining_area, (remaining_area.height() - caption_height - suggestion_height) *
-                                    (options.has_goal ? kPhoneGoalFraction : kPhoneDockFraction));
-        }
+    const float caption_height = CaptionHeight(size, options, savings, is_phone);
+    const float suggestion_height =
+        options.shows_suggestion && !savings.no_suggestion ? kSuggestionHeight * scale : 0;
+    out.is_compact = out.is_compact || is_phone;
+    if (is_phone && options.shows_side_panels) {
+        const float shared_height = remaining_area.height() - caption_height - suggestion_height;
+        const float share =
+            shared_height * (options.has_goal ? kPhoneGoalFraction : kPhoneDockFraction);
+        const float slim_height =
+            std::max(shared_height - HeightForCluster(options),
+                     (options.has_goal ? kSlimGoalHeight : kSlimDockHeight) * scale);
+        out.tabbed_panel =
+            CutBottom(remaining_area, savings.slim_dock ? std::min(share, slim_height) : share);
     }
     out.caption = CutBottom(remaining_area, caption_height);
     out.suggestion = CutBottom(remaining_area, suggestion_height);
@@ -132,7 +162,7 @@ ScreenLayout PlaceColumns(Vec2 size, LayoutOptions options) {
     options.action_bar_height = nullptr;
     options.narration_height = 0;
     options.shows_caption = false;
-    ScreenLayout out = PlacePanels(size, options);
+    ScreenLayout out = PlacePanels(size, options, {});
     out.caption = CutRight(out.main_view, narration_width);
     return out;
 }
@@ -163,22 +193,28 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
     // On a phone that is held sideways, narration below the stage would leave the ring no room.
     const bool is_sideways = size.x > kPhoneWidth * options.scale && size.y < 480 * options.scale;
     if (is_sideways && options.narration_height > 0) return PlaceColumns(size, options);
-    const auto has_enough_stage = [&](const ScreenLayout& layout) {
-        return layout.main_view.height() >= size.y / 3;
+    const auto place = [&](const Savings& savings) {
+        const ScreenLayout layout = PlacePanels(size, options, savings);
+        // At full width, the bar may need one row instead of two.
+        const bool is_wide = options.action_bar_height &&
+                             options.action_bar_height(size.x) + 1 < layout.action_bar.height();
+        return is_wide ? PlacePanels(size, options, savings, true) : layout;
     };
-    ScreenLayout out = PlacePanels(size, options);
-    // At full width, the bar may need one row instead of two.
-    if (options.action_bar_height &&
-        options.action_bar_height(size.x) + 1 < out.action_bar.height())
-        out = PlacePanels(size, options, true);
-    // A phone has no keyboard, so it needs the action bar.
-    if (has_enough_stage(out) || size.x < size.y) return out;
-    LayoutOptions reduced_options = options;
-    reduced_options.action_bar_height = nullptr;
-    reduced_options.shows_suggestion = false;
-    out = PlacePanels(size, reduced_options);
-    reduced_options.shows_caption = false;
-    return has_enough_stage(out) ? out : PlacePanels(size, reduced_options);
+    const bool is_upright = size.x < size.y;
+    const float least_height = is_upright ? 0 : size.y / 3;
+    for (const Savings& savings : {Savings{}, {.slim_caption = true}}) {
+        const ScreenLayout layout = place(savings);
+        if (layout.main_view.height() >= std::max(HeightForCluster(options), least_height))
+            return layout;
+    }
+    for (const Savings& savings :
+         {Savings{.slim_caption = true, .no_suggestion = true, .slim_dock = true},
+          {.no_suggestion = true, .no_action_bar = true},
+          {.slim_caption = true, .no_suggestion = true, .no_action_bar = true}}) {
+        const ScreenLayout layout = place(savings);
+        if (layout.main_view.height() >= least_height) return layout;
+    }
+    return place({.no_suggestion = true, .no_action_bar = true, .no_caption = true});
 }
 
 ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOptions& options) {

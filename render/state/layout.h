@@ -79,8 +79,9 @@ struct ScreenLayout {
     bool is_presentation = false;  // It is from `LayOutPresentation`.
 };
 
-// Lays out a window of `size`. If the stage would be less than a third of the height, omits the
-// action bar and the suggestion, then the caption.
+// Lays out a window of `size`. While the cluster lacks room, the caption gets slimmer, and then the
+// suggestion and a part of a phone's dock go. If the stage of a wide window is still less than a
+// third of its height, so do the action bar and then the caption.
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
 
 // Lays out present mode and videos: a heading `heading_height` pixels high, the action bar, the

@@ -102,7 +102,8 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.shows_progress = ui.picture.logs_show_progress;
     style.prefers_large_discs = ui.settings.theme == ThemeKind::kProjector;
     // The projector theme's larger scale would only cost detail, since the area stays the same.
-    style.ring_scale = style.prefers_large_discs ? ui.scale : view.theme.scale;
+    style.ring_scale =
+        style.prefers_large_discs ? std::min(ui.scale, view.theme.scale) : view.theme.scale;
     style.ring_font_min = std::round(style.prefers_large_discs ? fonts.tiny : fonts.small);
     style.ring_font_max = std::round(fonts.clock);
     style.log_font_size = fonts.tiny;

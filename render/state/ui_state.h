@@ -169,6 +169,7 @@ struct UiState {
     ViewStateStore view_state{};         // Backs `View::ViewState`.
     ViewStateStore script_view_state{};  // Backs `View::ScriptViewState`; reset for each script.
     PendingIntents pending_intents{};
+    bool shows_upright_slide = false;  // The window is much higher than wide, as on a phone.
 
     // ---- The run ----
 

@@ -10,16 +10,18 @@ mkdir "$folder/here"
 cd "$folder/here" || exit 1
 size=960x540
 printf '# title: Short\n# lesson: 99\ncluster 3\nsay "One."\nsay "Two."\nsay "Three."\nsay "Four."\n' >../short.raft
-# Without ffmpeg, a recording is a GIF.
-printf '#!/bin/sh\nPATH=/nonexistent exec "%s" "$@"\n' "$program" >../without-ffmpeg
-chmod +x ../without-ffmpeg
+# With an ffmpeg that lacks libx264, as an LGPL build does, a recording is a GIF.
+mkdir ../lgpl
+printf '#!/bin/sh\necho " V....D libopenh264  H.264"\n' >../lgpl/ffmpeg
+printf '#!/bin/sh\nPATH="%s" exec "%s" "$@"\n' "$folder/lgpl" "$program" >../without-x264
+chmod +x ../without-x264 ../lgpl/ffmpeg
 shot() { import -window "$(xdotool search --onlyvisible --name 'Raftarium$' | head -1)" "$1"; }
 # The number of pixels in which two pictures clearly differ.
 difference() { compare -metric AE -fuzz 35% "$1" "$2" null: 2>&1; }
 for format in gif mp4; do
     if [ $format = gif ]; then
         # This half also covers the renderer that is used with a GPU.
-        program=../without-ffmpeg open_window --renderer opengl ../short.raft
+        program=../without-x264 open_window --renderer opengl ../short.raft
     else
         kill_window
         open_window --new ../short.raft

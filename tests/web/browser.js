@@ -78,7 +78,7 @@ const kBrowsers = {
 const kKeys = {
   Tab: '\uE004', Enter: '\uE006', Shift: '\uE008', Control: '\uE009', Alt: '\uE00A', Escape: '\uE00C',
   Space: ' ', PageUp: '\uE00E', PageDown: '\uE00F', ArrowLeft: '\uE012', ArrowRight: '\uE014',
-  End: '\uE010', Home: '\uE011', F5: '\uE035',
+  ArrowDown: '\uE015', End: '\uE010', Home: '\uE011', F5: '\uE035',
 };
 
 // Run the exit handlers, which kill the browsers.

@@ -1350,6 +1350,9 @@ const waitForSlide = number => waitInPage(`slide ${number}`, one => slide === on
 require('./reload.js')({browser: () => browser, deckOf, name, reload, run, site, testAll, waitForAnnouncement,
                        waitForStart, waitForText, waitInPage});
 
+require('./devices.js')({browser: () => browser, name, press, run, testAll, visit, waitForFrames, waitForText,
+                        waitInPage});
+
 testExtended('in a deck, only the visible view runs, and the clicker passes through', async () => {
   const links = [`${kLesson}&page=12&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];
   const {url} = await site({also: speedUpClock, files: {'deck.html': deckOf(links)}});

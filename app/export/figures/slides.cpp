@@ -829,7 +829,8 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         // The largest scale at which five logs, or the names of the roles, fit.
         const bool is_logs = figure_options.views[0] == views::ViewById("logs");
         layout.logs_scale = is_logs ? 2.1F : 2.2F;
-        figure_options.width_mm = is_logs ? 135 : 147;
+        const bool is_upright = layout.figure_size.y > layout.figure_size.x;
+        figure_options.width_mm = is_upright ? 90 : is_logs ? 135 : 147;
     }
     if (NeedsFolding(steps) &&
         std::ranges::count(figure_options.views, views::ViewById("logs")) > 0) {
@@ -1004,6 +1005,7 @@ void WarnOfUnusedLines(const core::LoadedScript& script, std::size_t first, std:
 // REQUIRES: `steps` is not empty, and all of them have the same layout.
 Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
                             const DeckOptions& options, SlideText& slide_text) {
+    constexpr Vec2 kUprightFigureSize{800, 820};
     Section section{.alt_texts = std::vector<std::string>(steps.size())};
     const raft::course::Narration::Slide first = steps.front().run->narration().slide;
     SectionLayout layout{.has_slide_title = !first.title.empty()};
@@ -1019,6 +1021,12 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     }
     const Rect box = FigureBoxOf(section.slides.front());
     layout.figure_size = box.max - box.min;
+    const bool is_recap =
+        first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) && part.views.empty();
+    if (options.is_upright && !first.view_id.empty() && !is_recap) {
+        layout.figure_size = kUprightFigureSize;
+        layout.choices_width = 0;  // They are below the picture.
+    }
     const bool is_diagram = part.views.empty() && views::IsSlideDiagram(first.view_id);
     if (is_diagram || !first.bullet_points.empty())
         WarnOfUnusedLines(part.script, steps.front().first_line, steps.back().end_line, false,
@@ -1041,8 +1049,6 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     }
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
-    const bool is_recap =
-        first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) && part.views.empty();
     const std::vector<SlideStep> earlier_steps =
         is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
     const auto drawn =
@@ -1214,7 +1220,9 @@ class SlideShow {
   public:
     SlideShow(const core::Run& run, const views::UiState& ui)
         : part_{run.script()},
-          options_{.language = ui.settings.language, .theme = ui.settings.theme},
+          options_{.language = ui.settings.language,
+                   .theme = ui.settings.theme,
+                   .is_upright = ui.shows_upright_slide},
           slide_text_(ui.settings.theme) {
         part_.script.use_student_names = ui.settings.uses_classroom_names;
     }
@@ -1222,6 +1230,7 @@ class SlideShow {
     [[nodiscard]] bool IsFor(const core::Run& run, const views::UiState& ui) const {
         using Line = raft::sim::Script::Line;
         return ui.settings.language == options_.language && ui.settings.theme == options_.theme &&
+               ui.shows_upright_slide == options_.is_upright &&
                ui.settings.uses_classroom_names == part_.script.use_student_names &&
                std::ranges::equal(run.script().script.lines, part_.script.script.lines, {},
                                   &Line::text, &Line::text);

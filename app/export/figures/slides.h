@@ -32,6 +32,7 @@ struct DeckOptions {
     render::ThemeKind theme = render::ThemeKind::kLight;  // Files have a white background.
     std::vector<raft::sim::ScreenPart> hidden_parts{};    // Marks to leave out.
     bool shows_notes = false;                             // See `DrawDeckPages`.
+    bool is_upright = false;  // For a phone: a view or a diagram that a slide names is tall.
     // Called before each slide is drawn, with its number (from 1) and the total. May be empty.
     std::function<void(std::size_t slide, std::size_t slides)> on_progress{};
 };

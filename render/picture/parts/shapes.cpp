@@ -126,6 +126,8 @@ void DrawDiscText(const PictureView& view, Canvas& canvas, const Server& server,
         return TextStyle{colors.text_color, std::round(size * r), font, Align::kCenter};
     };
     const std::string name = view.translator.Server(server.id());
+    if (placement.detail_level == DetailLevel::kName)
+        return write(name, 0, 1.8F, style(1.1F, FontKind::kSemiBold));
     const raft::Term term = server.node().current_term();
     const bool shows_term =
         view.Shows(raft::sim::ScreenPart::kTerms) && !view.style.hides_server_terms;
@@ -180,8 +182,7 @@ void DrawBadges(const PictureView& view, Canvas& canvas, const Server& server,
         DrawRoleIcon(canvas, theme, role, placement.center, r * 1.1F,
                      ColorsOf(view, server, placement.is_faded).text_color);
     } else if (!view.style.labels_in_place &&
-               (has_fault ||
-                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role)))) {
+               (has_fault || (placement.detail_level != DetailLevel::kFull && HasRoleIcon(role)))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
     }
     if (IsViolating(view, server.id()))

@@ -57,6 +57,7 @@ void TokenItem(const PictureView& view, Canvas& canvas, const raft::sim::Server&
 enum class DetailLevel {
     kFull,     // Name, role and term.
     kCompact,  // Name and term, with the role as an icon.
+    kName,     // The same without the term.
     kSmall     // The role icon. The name is outside the disc, if there is space for it.
 };
 

@@ -13,9 +13,12 @@ namespace render::views {
 
 namespace {
 
-// Disc radii in unscaled pixels: the least that holds three lines of text, and two.
+// Disc radii in unscaled pixels: the least that holds three lines of text, two, and a name.
 constexpr float kFullDetailRadiusMin = 26;
 constexpr float kCompactDetailRadiusMin = 16;
+constexpr float kNameRadiusMin = 9;
+// With more servers, their names take less room around the ring than in the discs.
+constexpr std::size_t kInnerNamesMax = 9;
 constexpr float kOuterNameMargin = 30;  // The space for a name outside a smaller disc.
 constexpr float kRadiusForFont = 2.4F;  // The radius that text needs, divided by its font size.
 // With more servers, links are too many to curve around servers or to keep labels off.
@@ -183,8 +186,10 @@ std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& cir
         return {Clamp(wanted, roomy, tight), DetailLevel::kFull};
     }
     const float compact = kCompactDetailRadiusMin * spec.scale;
-    if (circle.DiscRadius(kTightestSpacing) >= compact)
-        return {std::max(roomy, compact), DetailLevel::kCompact};
+    const float tightest = circle.DiscRadius(kTightestSpacing);
+    if (tightest >= compact) return {std::max(roomy, compact), DetailLevel::kCompact};
+    if (tightest >= kNameRadiusMin * spec.scale && spec.server_count <= kInnerNamesMax)
+        return {tightest, DetailLevel::kName};
     return {Clamp(circle.DiscRadius(kTightestSpacing, DetailLevel::kSmall), 2.0F, compact),
             DetailLevel::kSmall};
 }
@@ -232,8 +237,8 @@ std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
     std::vector<std::pair<float, Shrinkage>> by_cost;
     for (const float ring : {1.0F, 0.92F, 0.84F, 0.76F, 0.68F, 0.6F, 0.52F}) {
         const DetailLevel detail = DiscSizeOf(spec, Circle(spec, ring)).second;
-        // Never shrink so far that the names no longer fit in the discs.
-        if (detail == DetailLevel::kSmall && ring < 1) break;
+        // Never shrink so far that the terms no longer fit in the discs.
+        if ((detail == DetailLevel::kName || detail == DetailLevel::kSmall) && ring < 1) break;
         // A slightly smaller font costs less than moving the servers.
         for (const auto& [font, font_cost] :
              {std::pair{kFontShares[0], 0.0F}, {kFontShares[1], 0.07F}, {kFontShares[2], 0.4F}}) {

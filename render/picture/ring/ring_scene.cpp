@@ -238,7 +238,10 @@ RingScene RingSceneOf(const PictureView& view, Canvas& metrics, const Rect& area
 
 float MessageSizeOf(const RingScene& scene) {
     constexpr float kSizePerRadius = 0.54F;
-    const float minimum = scene.layout.detail_level == DetailLevel::kSmall ? 8 : 16;
+    const DetailLevel detail = scene.layout.detail_level;
+    const float minimum = detail == DetailLevel::kSmall  ? 8
+                          : detail == DetailLevel::kName ? 12
+                                                         : 16;
     return std::round(
         std::max(scene.layout.node_radius * kSizePerRadius, minimum * scene.spec.scale));
 }

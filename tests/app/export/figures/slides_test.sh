@@ -46,7 +46,8 @@ mkdir -p new/deck
 echo old >new/deck/a.svg
 snapshot() { find . ! -name said | sort && find . -type f ! -name said -exec cksum {} + | sort; }
 
-# A stand-in for pandoc, which fails, or signals the program and waits.
+# A stand-in for pandoc, which fails, or signals the program and waits. Pandoc's changelog has 16:9
+# slides under 2.17.
 cat >bin/pandoc <<'END'
 #!/bin/sh
 [ "$1" = --version ] && echo "pandoc ${VERSION:-3.1}" && exit
@@ -74,8 +75,9 @@ done <<'END'
 2|no step 0||slides split-vote:0 -o old.pdf
 2|expected steps||slides split-vote:2-3 -o old.pdf
 2|fails.raft: line 5||slides split-vote:1 fails.raft -o old.pdf
-2|need pandoc 2.15|PATH=/nowhere|slides split-vote:1 -o old.pptx
-2|need pandoc 2.15|VERSION=2.9.2|slides split-vote:1 -o old.pptx
+2|need pandoc 2.17|PATH=/nowhere|slides split-vote:1 -o old.pptx
+2|need pandoc 2.17|VERSION=2.9.2|slides split-vote:1 -o old.pptx
+2|need pandoc 2.17|VERSION=2.16.2|slides split-vote:1 -o old.pptx
 2|out of memory||slides split-vote:1 -o old.pptx
 130||INTERRUPT=1|slides split-vote:1 -o old.pptx
 1|line 5||render fails.raft --out-dir new/deck

@@ -91,6 +91,10 @@ mkdir programs temporary
 export TMPDIR=$folder/temporary
 refuse_without() { PATH=$folder/programs video old.mp4; }
 refuses "require ffmpeg, which is not installed" refuse_without
+# libx264 needs --enable-gpl (ffmpeg's LICENSE.md), so an LGPL build does not list it.
+printf '#!/bin/sh\necho " V....D libx264rgb  RGB"; echo " V....D libopenh264  H.264"\n' >programs/ffmpeg
+chmod +x programs/ffmpeg
+refuses "without the encoder libx264; install a full build" refuse_without
 # ffmpeg's error message is passed on.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\necho "it: is broken" >&2\nexit 1\n' >programs/ffmpeg
 chmod +x programs/ffmpeg
