@@ -454,8 +454,7 @@ EMSCRIPTEN_KEEPALIVE void wheel(float x, float y) {
 
 // Touch scrolling: whether the hovered window can scroll, and scrolling it by `y` pixels.
 EMSCRIPTEN_KEEPALIVE int can_scroll() {
-    const ImGuiWindow* const window = ImGui::GetCurrentContext()->HoveredWindow;
-    return window != nullptr && window->ScrollMax.y > 0 ? 1 : 0;
+    return render::ScrollingWindowOf(ImGui::GetCurrentContext()->HoveredWindow) != nullptr ? 1 : 0;
 }
 EMSCRIPTEN_KEEPALIVE void scroll_by(float y) {
     constexpr float kLinesPerWheelStep = 5;  // Text lines per wheel step in ImGui.

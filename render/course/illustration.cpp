@@ -244,8 +244,8 @@ std::optional<float> StackedRingHeight(const View& view, float height, float usu
     }
     // A few logs keep room for two lines in a cell. More servers need a larger ring.
     const float share = rows <= 3 ? 0.55F : 0.59F;
-    return Clamp(height - logs_height, height * 0.3F,
-                 std::max(usual_height * share, height * 0.3F));
+    const float least = Clamp(76 * view.theme.scale, height * 0.3F, height / 2);  // For the names.
+    return Clamp(height - logs_height, least, std::max(usual_height * share, least));
 }
 
 }  // namespace

@@ -176,13 +176,26 @@ void DrawDockTabs(const View& view, const Rect& head) {
     DrawMoreTabs(view, canvas, tabs, take(more_width));
 }
 
+// Draws a view as a tab or on the stage. In a small window, it scrolls instead of being cut off.
+void DrawViewInPanel(const View& view, ViewKind kind, const Rect& area) {
+    constexpr float kRoomyHeight = 190;  // A laptop's dock, to which every view adapts.
+    const float height = RowOf(kind).height_min * view.theme.scale;
+    if (area.height() >= std::min(height, kRoomyHeight * view.theme.scale))
+        return DrawFunctionOf(kind)(view, area);
+    BeginPanel(RowOf(kind).id, area, view.theme.panel_fill, /*scrolls=*/true);
+    const Vec2 corner = area.min - Vec2{0, ImGui::GetScrollY()};
+    const Vec2 size{area.width() - ImGui::GetStyle().ScrollbarSize, height};
+    DrawFunctionOf(kind)(view, {corner, corner + size});
+    EndScrollingText(corner.y + height);
+}
+
 void DrawDockPanel(const View& view, const Rect& area) {
     // Present mode has this panel only for a goal.
     if (view.ui.layout.is_presentation) return DrawGoal(view, area);
     const float header_bottom = std::round(area.min.y + kDockHeaderHeight * view.theme.scale);
     // A click on the tabs takes effect in the next frame, so that no view is drawn twice.
-    const DrawView draw = view.ui.shows_goal ? DrawGoal : DrawFunctionOf(DockView(view.ui));
-    draw(view, {{area.min.x, header_bottom}, area.max});
+    const Rect body{{area.min.x, header_bottom}, area.max};
+    view.ui.shows_goal ? DrawGoal(view, body) : DrawViewInPanel(view, DockView(view.ui), body);
     const Rect head{area.min, {area.max.x, header_bottom}};
     BeginPanel("###dock", head, view.theme.panel_fill);
     DrawDockTabs(view, head);
@@ -237,7 +250,7 @@ void DrawStagePanel(const View& view, Rect area) {
         return view.ShowsPageText() ? DrawRingWithDetailLine(view, area) : DrawRing(view, area);
     const Rect head{area.min,
                     {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
-    DrawFunctionOf(ui.settings.stage_view)(view, {{area.min.x, head.max.y}, area.max});
+    DrawViewInPanel(view, ui.settings.stage_view, {{area.min.x, head.max.y}, area.max});
     BeginPanel("###stage-head", head, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = head.center().y;

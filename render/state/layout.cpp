@@ -201,7 +201,7 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
         return is_wide ? PlacePanels(size, options, savings, true) : layout;
     };
     const bool is_upright = size.x < size.y;
-    const float least_height = is_upright ? 0 : size.y / 3;
+    const float least_height = is_upright ? 0.75F * HeightForCluster(options) : size.y / 3;
     for (const Savings& savings : {Savings{}, {.slim_caption = true}}) {
         const ScreenLayout layout = place(savings);
         if (layout.main_view.height() >= std::max(HeightForCluster(options), least_height))
@@ -210,11 +210,18 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
     for (const Savings& savings :
          {Savings{.slim_caption = true, .no_suggestion = true, .slim_dock = true},
           {.no_suggestion = true, .no_action_bar = true},
-          {.slim_caption = true, .no_suggestion = true, .no_action_bar = true}}) {
+          {.slim_caption = true,
+          .no_suggestion = true,
+          .slim_dock = true,
+          .no_action_bar = true}}) {
         const ScreenLayout layout = place(savings);
         if (layout.main_view.height() >= least_height) return layout;
     }
-    return place({.no_suggestion = true, .no_action_bar = true, .no_caption = true});
+    return place({.slim_caption = true,
+                  .no_suggestion = true,
+                  .slim_dock = true,
+                  .no_action_bar = true,
+                  .no_caption = true});
 }
 
 ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOptions& options) {

@@ -80,8 +80,8 @@ struct ScreenLayout {
 };
 
 // Lays out a window of `size`. While the cluster lacks room, the caption gets slimmer, and then the
-// suggestion and a part of a phone's dock go. If the stage of a wide window is still less than a
-// third of its height, so do the action bar and then the caption.
+// suggestion and a part of a phone's dock go. If the stage is still much too low, so do the action
+// bar and then the caption.
 [[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
 
 // Lays out present mode and videos: a heading `heading_height` pixels high, the action bar, the

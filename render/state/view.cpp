@@ -225,7 +225,10 @@ bool UsesLargeText(const View& view) {
 
 bool NeedsLargeTextLayout(const View& view) {
     const Vec2 usual_size_min = Vec2{800, 560} * view.theme.scale;
-    return UsesLargeText(view) && view.InLessonOrSlide() &&
+    const bool is_low = view.run_layout() == RunLayout::kLesson && view.shows_controls &&
+                        !view.ui.bare_layout && HtmlLayoutOf(view) == HtmlLayout::kDrawn &&
+                        WindowSize().y < std::min(400 * view.theme.scale, WindowSize().x);
+    return (UsesLargeText(view) || is_low) && view.InLessonOrSlide() &&
            (WindowSize().x < usual_size_min.x || WindowSize().y < usual_size_min.y);
 }
 

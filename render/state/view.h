@@ -161,7 +161,8 @@ void PressReturnButton(const View& view);
 // Returns whether the user has zoomed in. Always false for videos and presentations, which nobody
 // can scroll.
 [[nodiscard]] bool UsesLargeText(const View& view);
-// Returns whether that zoom leaves too little room for the usual layout of a lesson.
+// Returns whether that zoom, or a very low window, leaves too little room for the usual layout of a
+// lesson.
 [[nodiscard]] bool NeedsLargeTextLayout(const View& view);
 // Returns the factor, 1 or more, by which a lesson enlarges its text in a large window. The picture
 // grows with the window, and the rest of the interface only half as fast.

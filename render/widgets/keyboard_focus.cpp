@@ -107,6 +107,15 @@ void KeyboardFocus::EndFrame(const Theme& theme) {
     canvas.StrokeRect(outline_rect, theme.corner_radius, {theme.accent, theme.thick_stroke * 0.8F});
 }
 
+ImGuiWindow* ScrollingWindowOf(ImGuiWindow* window) {
+    for (; window != nullptr; window = window->ParentWindow) {
+        if (window->ScrollMax.y > 0 && (window->Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0)
+            return window;
+        if (window == window->RootWindow) break;
+    }
+    return nullptr;
+}
+
 FocusResult AddTabStop(const char* id, const Rect& rect, StopKind kind) {
     KeyboardFocus* const focus = FocusOfFrame();
     if (focus == nullptr) return {};
@@ -116,10 +125,12 @@ FocusResult AddTabStop(const char* id, const Rect& rect, StopKind kind) {
     if (stop_id != focus->focused_id_ || !focus->is_focus_reachable_ || focus->focused_bounds_)
         return {};
     focus->focused_bounds_ = rect;
-    if (focus->tab_pressed_ && (window->Flags & ImGuiWindowFlags_NoScrollWithMouse) == 0 &&
-        window->ScrollMax.y > 0) {
-        ImGui::ScrollToRect(window, {ToImgui(rect.min), ToImgui(rect.max)},
-                            ImGuiScrollFlags_KeepVisibleEdgeY | ImGuiScrollFlags_NoScrollParent);
+    ImRect moved(ToImgui(rect.min), ToImgui(rect.max));
+    for (ImGuiWindow* box = ScrollingWindowOf(window); focus->tab_pressed_ && box != nullptr;
+         box = box == box->RootWindow ? nullptr : ScrollingWindowOf(box->ParentWindow)) {
+        const ImVec2 distance = ImGui::ScrollToRectEx(
+            box, moved, ImGuiScrollFlags_KeepVisibleEdgeY | ImGuiScrollFlags_NoScrollParent);
+        moved.TranslateY(-distance.y);
     }
     return {true, focus->tab_pressed_, focus->enter_pressed_};
 }

@@ -12,6 +12,8 @@
 #include "render/widgets/geometry.h"
 #include "render/widgets/theme.h"
 
+struct ImGuiWindow;
+
 namespace render {
 
 // Tab visits the `kControl` stops in drawing order, and then the `kText` stops.
@@ -74,6 +76,9 @@ class KeyboardFocus {
     bool tab_pressed_ = false;
     bool enter_pressed_ = false;
 };
+
+// Returns `window`, or else the nearest panel around it, if the wheel can scroll that; or null.
+[[nodiscard]] ImGuiWindow* ScrollingWindowOf(ImGuiWindow* window);
 
 // Makes `rect` of the current window a stop. Does nothing outside a `KeyboardFocus` frame.
 FocusResult AddTabStop(const char* id, const Rect& rect, StopKind kind = StopKind::kControl);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <string>
+#include <string_view>
 
 #include "app/core/scripts/scenarios.h"
 #include "app/core/workspace/open_script.h"
@@ -42,18 +43,25 @@ struct Visit {
     void Look() {
         for (int i = 0; i < 3; ++i) screen.Frame(workspace, ui);
     }
-    // `stop` is a copy, because a frame replaces the stops.
-    [[nodiscard]] bool IsOnScreen(Stop stop) {
+    [[nodiscard]] bool IsOnScreen(const Stop& stop) const {
         const render::Vec2 size = render::FromImgui(ImGui::GetIO().DisplaySize);
         const render::Vec2 center = stop.bounds.center();
         if (!render::Rect{{}, size}.Contains(center)) return false;
-        const bool shows_panels = workspace.place().screen == views::Screen::kRun && ui.dialogs.empty() &&
-                                  !HasLessonLayout(workspace.run().script().kind) && !ui.picture.menu_popup_opened;
+        const bool shows_panels =
+            workspace.place().screen == views::Screen::kRun && ui.dialogs.empty() &&
+            !HasLessonLayout(workspace.run().script().kind) && !ui.picture.menu_popup_opened;
         if (!shows_panels || !ui.layout.playback_bar.Contains(center)) return true;
-        // The playback bar may hide what is too tall for the panel above it.
-        ImGui::GetIO().AddMousePosEvent(center.x, center.y);
-        Look();
-        return ImGui::GetCurrentContext()->HoveredId == stop.id;
+        // The playback bar may hide what is too tall for the panel above it, which is drawn
+        // earlier.
+        const auto& windows = ImGui::GetCurrentContext()->Windows;
+        const auto is_bar = [](const ImGuiWindow* window) {
+            return std::string_view(window->Name).find("transport") != std::string_view::npos;
+        };
+        const auto* const bar = std::ranges::find_if(windows, is_bar);
+        const ImGuiID first_of_bar = ImHashStr("###back", 0, (*bar)->ID);
+        const auto& stops = ui.keyboard_focus.stops();
+        return std::ranges::find(stops, stop.id, &Stop::id) >=
+               std::ranges::find(stops, first_of_bar, &Stop::id);
     }
 
     // A control beyond the screen must scroll into it, as it does when it gets the focus.
@@ -67,7 +75,7 @@ struct Visit {
             const auto focused = std::ranges::find(now, ui.keyboard_focus.current(), &Stop::id);
             if (focused == now.end()) continue;
             const render::Vec2 at = focused->bounds.center();
- CHECK_MESSAGE(IsOnScreen(*focused), at.x, " ", at.y);
+            CHECK_MESSAGE(IsOnScreen(*focused), at.x, " ", at.y);
         }
     }
 
