@@ -3,6 +3,11 @@
 
 #include "imgui.h"
 
+// Makes the next click a single one, as a pause would, without letting time pass.
+inline void PauseBetweenClicks() {
+    ImGui::GetIO().MouseClickedTime[ImGuiMouseButton_Left] = -1000;
+}
+
 // Owns one ImGui context for its lifetime.
 class NullBackend {
   public:

@@ -119,7 +119,8 @@ addEventListener('resize', markScrollingBoxes);
 function markSmallWindow() {
   const rem = parseFloat(getComputedStyle(root).fontSize);
   root.toggleAttribute('data-narrow', innerWidth <= 48 * rem);
-  root.toggleAttribute('data-low', innerHeight <= 20 * rem);
+  const isLow = innerHeight <= 24 * rem && innerWidth > innerHeight;
+  root.toggleAttribute('data-large', isLow && !matchMedia('(max-height: 30em)').matches);
 }
 addEventListener('resize', markSmallWindow);
 
@@ -371,7 +372,8 @@ function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
   if (event.defaultPrevented) return true;  // A form has used it, and may have closed since.
   // The legend has no use for keys, except to scroll.
-  const isLegendOpen = dialog.querySelector('[data-id=legend-sheet]') && !target.matches('dialog .lines');
+  const isLegendOpen = dialog.querySelector('[data-id=legend-sheet]');
+  if (target.matches('dialog .lines') && /^Arrow(Up|Down)$/.test(key)) return true;
   if (isTab(event) || (dialog.open && !isLegendOpen)) return true;
   // In the exam, these turn the page. A browser would choose the next radio button.
   if (target.matches('.exam input') && /^Arrow(Left|Right)$/.test(key)) return false;

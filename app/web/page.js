@@ -34,6 +34,7 @@ let sleepTimer = 0;
 let drawsFrames = !hosted;
 let awaitsTranslations = false;
 let shownSize = [960, 540];  // In CSS pixels, when the canvas was last part of the layout.
+let fittedRatio = 0;  // The screen's pixel ratio at that time.
 let hostScale = 1;  // The factor by which the embedding page magnifies this one.
 
 function wake() {
@@ -52,6 +53,7 @@ function draw({keepsHtml = false} = {}) {
   clearTimeout(sleepTimer);
   frameRequest = 0;
   if (!isRunning || !drawsFrames || awaitsTranslations || canvas.hidden) return;
+  if (devicePixelRatio !== fittedRatio) fit(program);
   program._set_storage_fails(storageFails);
   const seconds = program._draw_frame();
   drawProjector();
@@ -74,6 +76,7 @@ function fit(module) {
   const wide = canvas.clientWidth, tall = canvas.clientHeight;
   if (!wide || !tall) return;
   shownSize = [wide, tall];
+  fittedRatio = devicePixelRatio;
   canvas.width = Math.max(Math.round(wide * pixelRatio), 1);
   canvas.height = Math.max(Math.round(tall * pixelRatio), 1);
   const windowSize = hasLayout('drawn') ? shownSize : [document.body.clientWidth, innerHeight];
@@ -81,10 +84,10 @@ function fit(module) {
 }
 
 // A window that moves to another screen may keep its size in CSS pixels, and so is not resized.
-function watchPixelRatio(view, onChange) {
+function watchPixelRatio(view) {
   view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`).addEventListener('change', () => {
-    watchPixelRatio(view, onChange);
-    onChange();
+    watchPixelRatio(view);
+    wake();
   }, {once: true});
 }
 
@@ -952,9 +955,8 @@ function run(module) {
   program = module;
   isRunning = true;
   // An observer must not resize what it observes, so the HTML waits for the next frame.
-  const refit = () => { fit(program); draw({keepsHtml: true}); wake(); };
-  new ResizeObserver(refit).observe(canvas);
-  watchPixelRatio(window, refit);
+  new ResizeObserver(() => { fit(program); draw({keepsHtml: true}); wake(); }).observe(canvas);
+  watchPixelRatio(window);
   progressBar.hidden = true;
   wake();
   resolveRunning();

@@ -42,7 +42,7 @@ function showProjector(wanted, title) {
     });
   }
   popup.addEventListener('resize', () => wake());
-  watchPixelRatio(popup, wake);
+  watchPixelRatio(popup);
   // Closing or reloading the pop-up ends the presenter view.
   popup.addEventListener('pagehide', () => {
     if (projector?.window !== popup) return;

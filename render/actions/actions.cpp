@@ -876,11 +876,12 @@ std::string ShortcutLabel(const ActionSpec& spec, const UiState& ui) {
 }
 
 bool IsDigitPressed(const UiState& ui, int digit) {
-    // A French keyboard types the digits with Shift.
-    const bool is_typed = IsPressed(static_cast<char>('0' + digit));
+    // A French keyboard types the digits with Shift, and has - on the key of 6.
+    const bool is_shifted =
+        IsPressed(static_cast<char>('0' + digit)) &&
+        (IsPressed(kShift | (ImGuiKey_0 + digit)) || IsPressed(kShift | ImGuiKey_Minus));
     return ui.settings.uses_single_key_shortcuts &&
-           (IsPressed(ImGuiKey_0 + digit) || IsPressed(ImGuiKey_Keypad0 + digit) ||
-            (is_typed && IsPressed(kShift | (ImGuiKey_0 + digit))));
+           (IsPressed(ImGuiKey_0 + digit) || IsPressed(ImGuiKey_Keypad0 + digit) || is_shifted);
 }
 
 bool IsJobActive(const View& view) {

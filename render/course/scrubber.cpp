@@ -122,6 +122,7 @@ void DrawScrubber(const View& view, const Rect& text_area) {
                Color{0, 0, 0, 0});
     const std::vector<float> marks = MarksOf(view);
     PointerAreaAt("###scrubber", box.Inset(-half.y));
+    NameAction();
     if (ImGui::IsItemActive()) {
         const float x = ImGui::GetMousePos().x - box.min.x;
         view.PostIntent(ScrubPage{Clamp(x / box.width(), 0.0F, 1.0F)});

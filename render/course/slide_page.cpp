@@ -287,7 +287,9 @@ void AddCaptionButtons(const View& view, const Rect& area) {
     const float middle = area.min.x + area.width() / 3;
     if (PointerAreaAt("###tell-back", {area.min, {middle, area.max.y}}))
         view.PostIntent(PageRequest{PageRequest::Kind::kBack});
+    NameAction();
     if (PointerAreaAt("###tell-on", {{middle, area.min.y}, area.max})) AdvanceNarration(view);
+    NameAction();
 }
 
 // Draws the step's caption in the slide's caption box, whose left third still goes back.

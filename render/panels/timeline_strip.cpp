@@ -723,6 +723,11 @@ void DrawLanes(const View& view, const Rect& area) {
 }  // namespace
 
 bool HasTimelineLanes(const View& view) {
+    // Beside the buttons of a narrow playback bar, they would be too small to read.
+    const Vec2 window = WindowSize();
+    if (view.run_layout() == RunLayout::kPanels && window.x > window.y &&
+        IsPhoneWidth(window.x, view.theme.scale))
+        return false;
     if (view.app_state.narration.has_unseen_future)
         return view.cluster.simulation().fault_generator.generation > 0;
     // The future counts too, or else dragging the playhead would change the layout.

@@ -207,21 +207,10 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
         if (layout.main_view.height() >= std::max(HeightForCluster(options), least_height))
             return layout;
     }
-    for (const Savings& savings :
-         {Savings{.slim_caption = true, .no_suggestion = true, .slim_dock = true},
-          {.no_suggestion = true, .no_action_bar = true},
-          {.slim_caption = true,
-          .no_suggestion = true,
-          .slim_dock = true,
-          .no_action_bar = true}}) {
-        const ScreenLayout layout = place(savings);
-        if (layout.main_view.height() >= least_height) return layout;
-    }
-    return place({.slim_caption = true,
-                  .no_suggestion = true,
-                  .slim_dock = true,
-                  .no_action_bar = true,
-                  .no_caption = true});
+    Savings savings{.slim_caption = true, .no_suggestion = true, .slim_dock = true};
+    savings.no_action_bar = place(savings).main_view.height() < least_height;
+    savings.no_caption = place(savings).main_view.height() < least_height;
+    return place(savings);
 }
 
 ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOptions& options) {

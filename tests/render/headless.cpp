@@ -113,6 +113,7 @@ void HeadlessScreen::MoveTo(Vec2 p) {
 
 std::vector<Intent> HeadlessScreen::Click(Vec2 p, int button) {
     std::vector<Intent> all;
+    PauseBetweenClicks();
     MoveTo(p);
     Append(all, 1);
     // Down and up before the next frame: ImGui's queue spreads them over two.
@@ -124,6 +125,7 @@ std::vector<Intent> HeadlessScreen::Click(Vec2 p, int button) {
 
 std::vector<Intent> HeadlessScreen::Drag(Vec2 from, Vec2 to) {
     std::vector<Intent> all;
+    PauseBetweenClicks();
     MoveTo(from);
     Append(all, 1);
     ImGui::GetIO().AddMouseButtonEvent(0, true);

@@ -50,6 +50,7 @@ struct Window {
         Look();
     }
     void Click(Vec2 at, int button = 0) {
+        PauseBetweenClicks();
         driver.Click(at, button);
         Look();
     }
@@ -59,6 +60,7 @@ struct Window {
         Click(*at);
     }
     void Drag(Vec2 from, Vec2 to) {
+        PauseBetweenClicks();
         driver.MoveTo(from);
         Look();
         driver.Button(0, true);

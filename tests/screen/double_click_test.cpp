@@ -129,6 +129,21 @@ TEST_CASE("double click: ten quick clicks on Write, Step or Continue are ten") {
     CHECK(user.workspace.run().narration().page == 11);
 }
 
+TEST_CASE("double click: quick taps on a slide's caption each turn a slide") {
+    std::string talk = "cluster 3\n";
+    for (int i = 0; i < 8; ++i)
+        talk += "slide \"A title\"\npoint \"A point\"\nsay \"A caption.\"\n";
+    Clicker user("first-election");
+    user.workspace.Apply(views::OpenScenario{.path = "talk.raft", .script_text = talk});
+    user.workspace.FinishWork();
+    user.workspace.Narrate();
+    user.workspace.run().GoToPage(1);
+    user.workspace.place().in_present_mode = true;
+    user.workspace.place().shows_title_slide = false;
+    user.Click(Vec2{1000, 670}, 5);
+    CHECK(user.workspace.run().narration().page == 6);
+}
+
 TEST_CASE("double click: the score is not skipped, and a graded exam is replaced only on request") {
     Clicker user("first-election");
     user.workspace.OpenScreen(views::Screen::kMockExam);

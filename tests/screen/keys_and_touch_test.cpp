@@ -90,8 +90,7 @@ struct Student {
         Look();
     }
     void Tap(render::Vec2 at) {
-        // A tap where a menu's row has just been would otherwise count as half of a double tap.
-        ImGui::GetIO().MouseDoubleClickTime = 0;
+        PauseBetweenClicks();
         ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
         driver.Click(at);
         Look();

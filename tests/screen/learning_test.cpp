@@ -92,6 +92,7 @@ struct Student {
         return *position;
     }
     void Click(const std::string& text) {
+        PauseBetweenClicks();
         driver.Click(PlaceOf(text));
         Wait(0);
     }

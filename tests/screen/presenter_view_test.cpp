@@ -69,6 +69,7 @@ struct TwoScreens {
         const auto found = FindFrameText(text);
         REQUIRE_MESSAGE(found, text);
         const render::Vec2 at = *found - render::FromImgui(ImGui::GetDrawData()->DisplayPos);
+        PauseBetweenClicks();
         ImGui::GetIO().AddMousePosEvent(at.x, at.y);
         for (const bool down : {true, false}) ImGui::GetIO().AddMouseButtonEvent(0, down);
         Draw();

@@ -141,18 +141,30 @@ TEST_CASE("small screens: random faults can be stopped, in the action bar or els
         visit.Check("random-faults");
         REQUIRE(visit.workspace.run().cluster().runs_random_faults());
         const bool has_bar = device.zoom < 3;
-        if (has_bar) {
-            CHECK(visit.ui.layout.action_bar.height() > 0);
-            continue;
-        }
-        visit.ui.Open(views::Dialog::kMainMenu);
+        if (!has_bar) visit.ui.Open(views::Dialog::kMainMenu);
         visit.Look();
-        for (int i = 0; i < 30 && !FindFrameText("stoprandomfaults"); ++i) {
+        const auto control = [&] {
+            return FindFrameText(has_bar ? "Randomfaults" : "stoprandomfaults");
+        };
+        // Further presses scroll the row clear of the menu's edge.
+        for (int i = 0, extra = 2; !has_bar && i < 30 && (!control() || extra-- > 0); ++i) {
             for (const bool down : {true, false})
                 ImGui::GetIO().AddKeyEvent(ImGuiKey_DownArrow, down);
             visit.Look();
         }
-        CHECK(FindFrameText("stoprandomfaults"));
+        const render::Rect area =
+            has_bar ? visit.ui.layout.action_bar : render::Rect{{}, {1280, 720}};
+        const std::vector<DrawnWord> words = ReadFrameText().words;
+        const auto word =
+            std::ranges::find_if(words.rbegin(), words.rend(), [&](const DrawnWord& one) {
+                return one.text.ends_with("faults") && area.Contains(one.box.center());
+            });
+        REQUIRE(word != words.rend());
+        ImGui::GetIO().AddMousePosEvent(word->box.center().x, word->box.center().y);
+        visit.Look();
+        for (const bool down : {true, false}) ImGui::GetIO().AddMouseButtonEvent(0, down);
+        visit.Look();
+        CHECK_FALSE(visit.workspace.run().cluster().runs_random_faults());
     }
 }
 

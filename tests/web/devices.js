@@ -112,6 +112,7 @@ module.exports = ({browser, name, press, run, testAll, visit, waitForFrames, wai
     await run(() => { answer('run 1ms'); operate('menu'); draw(); draw(); });
     await run(() => [...dialog.querySelectorAll('button')].find(one => one.textContent === 'Legend').click());
     await waitInPage('the legend', () => dialog.querySelector('[data-id=legend-sheet]'));
+    await run(() => Object.assign(dialog.querySelector('.lines'), {tabIndex: 0}).focus());  // As if it scrolled.
     await press('2', 'c');
     assert.equal(await run(() => answer('state').servers[1].up), false);
     assert.ok(await run(() => dialog.open));
@@ -202,6 +203,8 @@ module.exports = ({browser, name, press, run, testAll, visit, waitForFrames, wai
     await visit('#open=sandbox', {size: null});
     for (const deviceScaleFactor of [2, 1.5, 1]) {
       await browser().devtools('Emulation.setDeviceMetricsOverride', {width: 800, height: 500, deviceScaleFactor, mobile: false});
+      // Unlike a real screen, the emulation does not evaluate media queries again by itself.
+      for (const media of ['screen', '']) await browser().devtools('Emulation.setEmulatedMedia', {media});
       await waitInPage(`the ratio ${deviceScaleFactor}`, ratio => canvas.width === 800 * ratio, deviceScaleFactor);
     }
   }));
@@ -217,11 +220,15 @@ module.exports = ({browser, name, press, run, testAll, visit, waitForFrames, wai
     await visit('#open=sandbox', kWholeWindow);
     await run(addKeyboard);
     await run(() => { for (let i = 0; i < 7; ++i) tap('+', 'Equal', {ctrlKey: true}); });
+    assert.equal(await run(() => Number(root.style.getPropertyValue('--size'))), 3);
     for (const screen of ['rules', 'exam']) {
       await run(one => { location.hash = `#open=${one}`; }, screen);
       await waitInPage(screen, one => hasLayout('page') && read('address').includes(one), screen);
       const widths = await run(() => [...content.querySelectorAll('.form')].map(one => one.clientWidth));
       assert.ok(widths.length > 0 && Math.min(...widths) > 12 * 48, `${screen}: ${widths}`);
     }
+    await run(() => { location.hash = '#lesson-01-leader-election'; });
+    await waitForText('This cluster of five');
+    assert.ok(await run(() => content.querySelector('.texts').getBoundingClientRect().top < innerHeight / 2));
   }));
 };

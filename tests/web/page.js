@@ -298,6 +298,7 @@ testAll('menus and dialogs show their contents on every page of forms', async ()
 });
 
 const kDevices = [['laptop', 1280, 720, 'mouse'], ['phone', 390, 664, 'touch']];
+if (runsExtended) kDevices.push(['small phone', 320, 568, 'touch'], ['phone on its side', 844, 340, 'touch']);
 for (const [device, width, height, pointer] of name === 'chromium' ? kDevices : []) {
   testAll(`a walk on a ${device} can use every control, and always finds a way back`, async () => {
     const mobile = pointer === 'touch';

@@ -139,15 +139,17 @@ void ReadTableVote(const StateTable& table, std::size_t row, ParsedTable& parsed
 
 }  // namespace
 
-std::string WithAsciiLookalikes(std::string_view text, std::string_view only) {
+std::string WithAsciiLookalikes(std::string_view text, bool keeps_labels) {
     std::string ascii;
     bool in_quotes = false;
+    bool in_label = false;
     for (const Utf8Char& character : Utf8Chars(text)) {
         in_quotes = in_quotes != (character.code_point == U'"');
         const auto lookalike = in_quotes ? std::nullopt : AsciiLookalike(character.code_point);
-        const bool is_replaced =
-            lookalike && (only.empty() || only.find(*lookalike) != std::string_view::npos);
-        ascii += is_replaced ? *lookalike : character.bytes;
+        const std::string_view plain = lookalike.value_or(character.bytes);
+        in_label = in_label && plain.find_first_of(" \t,[]\"") == std::string_view::npos;
+        ascii += in_label ? character.bytes : plain;
+        in_label = in_label || (keeps_labels && plain == ":");
     }
     return ascii;
 }
@@ -156,8 +158,7 @@ std::vector<std::string> SplitEntries(std::string_view log) {
     std::vector<std::string> words(1);
     char closing_delimiter = 0;
     bool escaped = false;
-    // A label keeps its other characters, such as the arrow of "1:x→3".
-    for (const char c : WithAsciiLookalikes(log, ":, ")) {
+    for (const char c : WithAsciiLookalikes(log, /*keeps_labels=*/true)) {
         if (closing_delimiter == 0 &&
             std::string_view(" \t,[]").find(c) != std::string_view::npos) {
             if (!words.back().empty()) words.emplace_back();

@@ -92,8 +92,8 @@ struct ParsedTable {
                                                 const std::vector<std::string>& names);
 
 // Replaces look-alikes outside quotes by ASCII, such as the punctuation of a Chinese input method.
-// Unless `only` is empty, it lists the ASCII characters that are restored.
-[[nodiscard]] std::string WithAsciiLookalikes(std::string_view text, std::string_view only = {});
+// With `keeps_labels`, the label of an entry stays as it is, as in "1:x→3".
+[[nodiscard]] std::string WithAsciiLookalikes(std::string_view text, bool keeps_labels = false);
 // Splits a log at spaces, commas and brackets that are outside quotes and braces.
 [[nodiscard]] std::vector<std::string> SplitEntries(std::string_view log);
 // Whether `word` is an underscore or a dash.

@@ -155,8 +155,8 @@ TEST_CASE("state table: labeled logs begin at the first index, and can be loaded
 }
 
 TEST_CASE("state table: a typed label keeps its characters, between any separators") {
-    CHECK(verify::SplitEntries("1：x→3，2:a–b、3　3") ==
-          std::vector<std::string>{"1:x→3", "2:a–b", "3", "3"});
+    CHECK(verify::SplitEntries("【1：x→3，2:a–b、３　3:c】") ==
+          std::vector<std::string>{"1:x→3", "2:a–b", "3", "3:c"});
 }
 
 TEST_CASE("given: only the entries that every log leaves out count as omitted") {

@@ -260,6 +260,7 @@ TEST_CASE("ring: dragging a message off its lane drops it; dragging along it doe
     const Vec2 along = DirectionOn(LaneOf(screen.Ring(), 0, 2), 0.5F);
     const Vec2 aside{-along.y, along.x};
     CHECK(ToScriptCommands(screen.Drag(at, at + along * 50)).empty());
+    PauseBetweenClicks();
     Hold(screen, at, at + aside * 50);
     CHECK(screen.ShowsText("Release to drop the message"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
