@@ -140,8 +140,11 @@ TEST_CASE("double click: quick taps on a slide's caption each turn a slide") {
     user.workspace.run().GoToPage(1);
     user.workspace.place().in_present_mode = true;
     user.workspace.place().shows_title_slide = false;
-    user.Click(Vec2{1000, 670}, 5);
-    CHECK(user.workspace.run().narration().page == 6);
+    constexpr Vec2 kOnCaption{1000, 670};
+    user.Click(kOnCaption);
+    const std::size_t page = user.workspace.run().narration().page;
+    user.Click(kOnCaption, 5);
+    CHECK(user.workspace.run().narration().page == page + 5);
 }
 
 TEST_CASE("double click: the score is not skipped, and a graded exam is replaced only on request") {

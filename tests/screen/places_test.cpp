@@ -78,8 +78,7 @@ class Program {
     void Click(const std::string& text) {
         const auto at = FindFrameText(raft::ReplaceAll(text, " ", ""));
         REQUIRE_MESSAGE(at.has_value(), text);
-        // Long enough for the click not to be part of a double click.
-        ImGui::GetIO().MouseDoubleClickTime = 0;
+        PauseBetweenClicks();
         driver->Click(*at + render::Vec2{2, 2});
         Settle();
     }

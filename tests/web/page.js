@@ -130,6 +130,7 @@ async function click(kind, where) {
     const control = [...document.querySelectorAll('button:enabled, a[href]')].find(
         one => (one.getAttribute('aria-label') ?? one.textContent).startsWith(label));
     control.scrollIntoView({block: 'nearest'});
+    if (typeof lastPress === 'object') lastPress = null;  // It is no double click, however fast.
     const {x, y, width, height} = control.getClientRects()[0];
     return [Math.round(x + width / 2), Math.round(y + height / 2)];
   }, where);

@@ -65,6 +65,7 @@ function installWalker() {
     centerOf(key) {
       const control = controls().find(one => one.dataset.key === key);
       if (!control) return null;
+      lastPress = null;  // The walk is faster than a hand, but makes no double clicks.
       if (!isDrawn()) reveal(targetOf(control));
       const {x, y, width, height} = control.getBoundingClientRect();
       return [Math.round(x + width / 2), Math.round(y + height / 2)];
