@@ -3,6 +3,7 @@
 #include "render/course/course.h"
 
 #include <algorithm>
+#include "raft/base/text.h"
 #include "render/widgets/text_log.h"
 
 namespace render::views {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/core/scripts/link.h"
 #include "app/core/workspace/address.h"
 #include "app/core/workspace/open_script.h"
 #include "app/core/workspace/start.h"
