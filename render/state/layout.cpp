@@ -78,7 +78,7 @@ float SizeRatio(Vec2 window) {
 // Returns the height of the stage at which a server's disc has its name and its term.
 float HeightForCluster(const LayoutOptions& options) {
     constexpr float kNarratedLinesHeight = 62;  // The example's label, and the detail line.
-    const auto count = static_cast<float>(std::clamp<std::size_t>(options.server_count, 5, 9));
+    const auto count = static_cast<float>(Clamp<std::size_t>(options.server_count, 5, 9));
     return (66 + 13 * count + (options.narration_height > 0 ? kNarratedLinesHeight : 0)) *
            options.scale;
 }
