@@ -124,16 +124,19 @@ async function palette(words) {
   await press('Enter');
 }
 
-// `where` is a position in the window, or the beginning of a button's accessible name.
+let lastClick = {at: [0, 0], time: 0};
+
+// Makes a single click. `where` is a position in the window, or the beginning of a button's accessible name.
 async function click(kind, where) {
   const at = Array.isArray(where) ? where : await waitInPage(`the button "${where}"`, label => {
     const control = [...document.querySelectorAll('button:enabled, a[href]')].find(
         one => (one.getAttribute('aria-label') ?? one.textContent).startsWith(label));
     control.scrollIntoView({block: 'nearest'});
-    if (typeof lastPress === 'object') lastPress = null;  // It is no double click, however fast.
     const {x, y, width, height} = control.getClientRects()[0];
     return [Math.round(x + width / 2), Math.round(y + height / 2)];
   }, where);
+  if (Math.hypot(at[0] - lastClick.at[0], at[1] - lastClick.at[1]) < 30)
+    await until('the time for a double click to pass', () => Date.now() > lastClick.time + 450);
   if (kind === 'touch' && name === 'webkit' && at === where) {
     // WebKit's driver turns touches into mouse events, so dispatch the touch events directly.
     await run((clientX, clientY) => {
@@ -147,6 +150,7 @@ async function click(kind, where) {
     await browser.click(kind, at);
   }
   await waitForFrames();
+  lastClick = {at, time: Date.now()};
 }
 
 // Returns the red channel of a rectangle of the next frame.
