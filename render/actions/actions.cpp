@@ -720,7 +720,7 @@ static bool IsFunctionKey(int key) {
 
 std::string ShortcutLabel(const ActionSpec& spec, Language language) {
     if (spec.chords.empty()) return {};
-    // Dear ImGui then reports the Command key as Ctrl.
+    // On a Mac, Dear ImGui reports the Command key as Ctrl.
     const bool is_mac =
         ImGui::GetCurrentContext() != nullptr && ImGui::GetIO().ConfigMacOSXBehaviors;
     const auto for_mac = std::ranges::find_if(spec.chords, &KeyChord::is_usual_on_mac);

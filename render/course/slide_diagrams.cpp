@@ -114,12 +114,7 @@ class SlideDiagram {
         constexpr std::array<float, 4> kEventXs{370, 590, 810, 1030};
         for (std::size_t i = 0; i < kEventXs.size(); ++i) {
             const float x = kEventXs[i];
-            canvas_.Line(At({x, 20}), At({x, kAxisY}),
-                         {theme_.text_muted, 2 * scale_, 6 * scale_, 6 * scale_});
-            canvas_.Disc(At({x, kAxisY}), 9 * scale_, theme_.text);
-            Label({x, kAxisY + 40}, i < 2 ? "C_old,new" : "C_new", theme_.text, 40);
-            Label({x, kAxisY + 84}, Say(i % 2 == 0 ? _("is appended") : _("is committed")),
-                  theme_.text);
+            Event(i, {{x, 20}, {x, kAxisY}}, {x, kAxisY}, {x, kAxisY + 40});
         }
         Arrow({{kStartX, kAxisY}, {kEndX, kAxisY}}, theme_.text);
         Label({90, kAxisY}, Say(_("Time")), theme_.text_muted);
@@ -145,12 +140,7 @@ class SlideDiagram {
         constexpr std::array<float, 4> kEventYs{210, 370, 530, 690};
         for (std::size_t i = 0; i < kEventYs.size(); ++i) {
             const float y = kEventYs[i];
-            canvas_.Line(At({kAxisX, y}), At({718, y}),
-                         {theme_.text_muted, 2 * scale_, 6 * scale_, 6 * scale_});
-            canvas_.Disc(At({kAxisX, y}), 9 * scale_, theme_.text);
-            Label({110, y - 22}, i < 2 ? "C_old,new" : "C_new", theme_.text, 40);
-            Label({110, y + 22}, Say(i % 2 == 0 ? _("is appended") : _("is committed")),
-                  theme_.text);
+            Event(i, {{kAxisX, y}, {718, y}}, {kAxisX, y}, {110, y - 22});
         }
         Arrow({{kAxisX, kStartY}, {kAxisX, kEndY}}, theme_.text);
         Label({kAxisX - 20, 56}, Say(_("Time")), theme_.text_muted);
@@ -186,7 +176,17 @@ class SlideDiagram {
         FramedRect(canvas_, {At(rect.min), At(rect.max)}, 10 * scale_, fill, {outline, 2 * scale_});
     }
 
-    // The time for which a configuration has a part.
+    // Marks event `index` of joint consensus with a dashed line across `span`, a dot and a label.
+    void Event(std::size_t index, const Rect& span, Vec2 dot, Vec2 label) {
+        canvas_.Line(At(span.min), At(span.max),
+                     {theme_.text_muted, 2 * scale_, 6 * scale_, 6 * scale_});
+        canvas_.Disc(At(dot), 9 * scale_, theme_.text);
+        Label(label, index < 2 ? "C_old,new" : "C_new", theme_.text, 40);
+        Label(label + Vec2{0, 44}, Say(index % 2 == 0 ? _("is appended") : _("is committed")),
+              theme_.text);
+    }
+
+    // Draws a labeled bar for a period of one configuration.
     void Phase(const Rect& rect, Color color, std::string_view text) {
         Box(rect, theme_.panel_fill, color);
         Box(rect, color.WithAlpha(0.14F), color);
