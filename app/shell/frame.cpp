@@ -100,7 +100,8 @@ std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& s
 }
 
 void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
-                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
+                   views::FigurePanel& panel, const views::ViewFunction& draw,
+                   const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);

@@ -30,6 +30,7 @@ void DrawForAudience(Workspace& workspace, views::Screen screen, views::UiState&
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
 void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
-                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area);
+                   views::FigurePanel& panel, const views::ViewFunction& draw,
+                   const render::Rect& area);
 
 }  // namespace app::shell

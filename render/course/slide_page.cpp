@@ -458,8 +458,9 @@ bool DrawSlideContent(const View& view, const Rect& area, float min_scale) {
                                 .fonts = view.fonts,
                                 .shows_tooltips = false,
                                 .shows_controls = false};
-        const DrawView draw = DrawFunctionOf(*view_kind);
-        draw({context, view.cluster, view.app_state, view.translator, view.ui, view.intents}, area);
+        DrawWith(RowOf(*view_kind).draw,
+                 {context, view.cluster, view.app_state, view.translator, view.ui, view.intents},
+                 area);
         return true;
     }
     std::vector<std::string> points;

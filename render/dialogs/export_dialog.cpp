@@ -529,17 +529,25 @@ bool WindowAsksFor(const View& view, const FigureMark& mark) {
            (parts && std::ranges::count(*parts, mark.part) > 0);
 }
 
-// Returns whether the run has anything for a figure of `kind` to show.
-bool HasContentFor(const View& view, ViewKind kind) {
+// Returns whether the run has anything for a figure about `topic` to show.
+bool HasContentFor(const View& view, ViewTopic topic) {
     const TargetKind selected = view.ui.picture.selected_target.kind;
-    if (kind == ViewById("server") || kind == ViewById("internals"))
-        return selected == TargetKind::kServer || selected == TargetKind::kMessage;
-    if (kind == ViewById("rules")) return view.app_state.focused_event != nullptr;
-    if (kind == ViewById("clients")) return !view.cluster.requests().empty();
-    if (kind != ViewById("members")) return true;
-    return std::ranges::any_of(view.cluster.servers(), [](const raft::sim::Server& server) {
+    const auto has_new_configuration = [](const raft::sim::Server& server) {
         return server.node().configuration_index() > 0;
-    });
+    };
+    switch (topic) {
+        case ViewTopic::kCluster:
+            break;
+        case ViewTopic::kSelection:
+            return selected == TargetKind::kServer || selected == TargetKind::kMessage;
+        case ViewTopic::kFocusedEvent:
+            return view.app_state.focused_event != nullptr;
+        case ViewTopic::kRequests:
+            return !view.cluster.requests().empty();
+        case ViewTopic::kMembershipChanges:
+            return std::ranges::any_of(view.cluster.servers(), has_new_configuration);
+    }
+    return true;
 }
 
 // ---- The dialog ----
@@ -776,10 +784,13 @@ class ExportSheet {
         } else {
             AddFigureOptions(request);
         }
-        const TargetKind selected = ui_.picture.selected_target.kind;
-        if ((selected == TargetKind::kServer || selected == TargetKind::kMessage) &&
-            (HasView(ViewById("server")) || HasView(ViewById("internals"))))
-            request.options.selection = {selected, ui_.picture.selected_target.id, 0};
+        const auto shows_selection = [](ViewKind kind) {
+            return RowOf(kind).topic == ViewTopic::kSelection;
+        };
+        const Target& selected = ui_.picture.selected_target;
+        if (std::ranges::any_of(chosen_views(), shows_selection) &&
+            HasContentFor(view_, ViewTopic::kSelection))
+            request.options.selection = {selected.kind, selected.id, 0};
         if (UsesCustomPositions(ui_, view_.cluster.initial_membership().server_count()) &&
             HasView(ViewById("ring")) && !view_.InLessonOrSlide()) {
             const auto rounded = [](float x) {
@@ -854,7 +865,7 @@ class ExportSheet {
         for (const ViewSpec& spec : kViewSpecs) {
             const auto kind = static_cast<ViewKind>(&spec - kViewSpecs);
             const bool is_chosen = HasView(kind);
-            if (!is_chosen && !is_clip() && !HasContentFor(view_, kind)) continue;
+            if (!is_chosen && !is_clip() && !HasContentFor(view_, spec.topic)) continue;
             if (!CheckBox(spec.name, is_chosen)) continue;
             std::vector<ViewKind>& views = chosen_views();
             if (!is_chosen) views.push_back(kind);

@@ -15,7 +15,6 @@
 #include "render/panels/panels.h"
 #include "render/panels/why_not_card.h"
 #include "render/picture/parts/cluster_display.h"
-#include "render/picture/picture.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
@@ -1029,22 +1028,6 @@ void DrawTransportBar(const View& view, const Rect& rect) {
         lower_row.DrawHistory();
     }
     EndPanel();
-}
-
-DrawView DrawFunctionOf(ViewKind kind) {
-    constexpr DrawView kFunctions[] = {DrawPicture<DrawRing>,
-                                       DrawPicture<DrawLogs>,
-                                       DrawRules,
-                                       DrawPicture<DrawInternals>,
-                                       DrawPicture<DrawRoles>,
-                                       DrawPicture<DrawTerms>,
-                                       DrawPicture<DrawMembers>,
-                                       DrawPicture<DrawClients>,
-                                       DrawEvents,
-                                       DrawServerPanel,
-                                       DrawPicture<DrawDiagram>};
-    static_assert(std::size(kFunctions) == std::size(kViewSpecs), "one for each, in their order");
-    return kFunctions[static_cast<std::size_t>(kind)];
 }
 
 }  // namespace render::views

@@ -61,23 +61,10 @@ void DrawSuggestion(const View& view, const Rect& rect);
 void DrawWaitingChange(const View& view, const Rect& row);
 void WriteActionBar(const View& view, HtmlWriter& html);  // Without the buttons that open menus.
 
-// ---- The tabs ----
+// ---- The tabs; see also `kViewSpecs` ----
 
-using DrawView = void (*)(const View& view, const Rect& area);
-// Makes a `DrawView` of a picture.
-template <void (*kDraw)(const PictureView& view, const Rect& area)>
-void DrawPicture(const View& view, const Rect& area) {
-    kDraw(view, area);
-}
-// Returns the function that draws `kind`: one of these, or one of render/picture/picture.h.
-[[nodiscard]] DrawView DrawFunctionOf(ViewKind kind);
-
-void DrawEvents(const View& view, const Rect& area);
 // Shows the current goal, how the run stands, and the hints. REQUIRES: the run is a challenge.
 void DrawGoal(const View& view, const Rect& area);
-void DrawServerPanel(const View& view, const Rect& area);
-// Shows the rules that a server applied for `AppState::focused_event`, or for the selected event.
-void DrawRules(const View& view, const Rect& area);
 // The "why?" card, which shows an event's causal chain. Its height is 0 if no event is asked about.
 [[nodiscard]] float WhyHeight(const View& view, float width);
 void DrawWhy(const View& view, const Rect& box);

@@ -1,4 +1,5 @@
-// The views that draw a cluster. Each fills `area` as `PictureView::style` says.
+// Pictures of a cluster that are no tabs; see `kViewSpecs` for those. `PictureView::style` says how
+// each is drawn.
 #pragma once
 
 #include <cstddef>
@@ -7,11 +8,10 @@
 
 #include "render/state/form.h"
 #include "render/state/picture_view.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
-void DrawRing(const PictureView& view, const Rect& area);
-void DrawLogs(const PictureView& view, const Rect& area);
 // Draws the logs on any canvas, without motion or input.
 void DrawStillLogs(const PictureView& view, Canvas& canvas, const Rect& area);
 // Adds the logs of `view`'s cluster to `form`, as a static, full-width picture.
@@ -23,13 +23,6 @@ void AddLogsPanel(Form& form, const PictureView& view, std::span<const raft::sim
                   std::size_t index, LogColumns& columns);
 // The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
 void DrawLogsLegend(const PictureView& view, const Rect& area);
-void DrawInternals(const PictureView& view,
-                   const Rect& area);                       // How one server processes an input.
-void DrawRoles(const PictureView& view, const Rect& area);  // Figure 4 of the Raft paper.
-void DrawTerms(const PictureView& view, const Rect& area);
-void DrawMembers(const PictureView& view, const Rect& area);
-void DrawClients(const PictureView& view, const Rect& area);
-void DrawDiagram(const PictureView& view, const Rect& area);  // The sequence diagram.
 
 // Draws the banner that names the injected bugs, on one line at the right end of `bounds`. Draws
 // nothing if there are none. The ring draws its own banner.

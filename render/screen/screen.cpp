@@ -181,11 +181,11 @@ void DrawViewInPanel(const View& view, ViewKind kind, const Rect& area) {
     constexpr float kRoomyHeight = 190;  // A laptop's dock, to which every view adapts.
     const float height = RowOf(kind).height_min * view.theme.scale;
     if (area.height() >= std::min(height, kRoomyHeight * view.theme.scale))
-        return DrawFunctionOf(kind)(view, area);
+        return DrawWith(RowOf(kind).draw, view, area);
     BeginPanel(RowOf(kind).id, area, view.theme.panel_fill, /*scrolls=*/true);
     const Vec2 corner = area.min - Vec2{0, ImGui::GetScrollY()};
     const Vec2 size{area.width() - ImGui::GetStyle().ScrollbarSize, height};
-    DrawFunctionOf(kind)(view, {corner, corner + size});
+    DrawWith(RowOf(kind).draw, view, {corner, corner + size});
     EndScrollingText(corner.y + height);
 }
 
@@ -359,7 +359,7 @@ void DrawPresentedTimeline(const View& view, const Rect& rect) {
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top_bar);
-    if (IsShown(layout.logs)) DrawFunctionOf(UpperSideView(view.ui))(view, layout.logs);
+    if (IsShown(layout.logs)) DrawWith(RowOf(UpperSideView(view.ui)).draw, view, layout.logs);
     if (IsShown(layout.action_bar)) DrawActionBar(view, layout.action_bar);
     DrawStagePanel(WithTheme(view, PictureTheme(view)), layout.main_view);
     if (IsShown(layout.suggestion)) DrawSuggestion(view, layout.suggestion);
@@ -416,7 +416,7 @@ void DrawBareLayout(const View& view, Vec2 size) {
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
     if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);
-    if (IsShown(layout.logs)) DrawFunctionOf(ui.settings.dock_view)(view, layout.logs);
+    if (IsShown(layout.logs)) DrawWith(RowOf(ui.settings.dock_view).draw, view, layout.logs);
     if (IsShown(layout.tabbed_panel)) DrawGoal(view, layout.tabbed_panel);
     if (IsShown(layout.timeline)) DrawPresentedTimeline(view, layout.timeline);
     Rect stage = layout.main_view;
@@ -429,7 +429,7 @@ void DrawBareLayout(const View& view, Vec2 size) {
         DrawBugBanner(view, canvas, head.Inset(theme.spacing.tight));
         stage.min.y = head.max.y;
     }
-    DrawFunctionOf(ui.settings.stage_view)(view, stage);
+    DrawWith(RowOf(ui.settings.stage_view).draw, view, stage);
 }
 
 View WithoutControlsIfBare(View view) {
@@ -636,7 +636,7 @@ void DrawExportedFrame(View view, Vec2 size) {
 }  // namespace
 
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
-                       FigurePanel& panel, DrawView draw, const Rect& area) {
+                       FigurePanel& panel, const ViewFunction& draw, const Rect& area) {
     std::vector<Intent> intents;
     const View view{ui_context,
                     app_state.history.cluster(),
@@ -647,7 +647,7 @@ void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, U
                     intents,
                     &panel};
     BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
-    draw(view, area);
+    DrawWith(draw, view, area);
     ImGui::End();
 }
 

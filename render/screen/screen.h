@@ -22,10 +22,10 @@ namespace render::views {
 // `DrawScreen`, so that a recording can leave it out. Returns whether it was clicked to stop.
 [[nodiscard]] bool DrawRecordingIndicator(const UiContext& context, const UiState& ui);
 
-// Draws one view for a figure, in its own window. `draw` is a result of `DrawFunctionOf` or a
+// Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a
 // similar function. REQUIRES: `UiContext::export_canvas` is set.
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
-                       FigurePanel& panel, DrawView draw, const Rect& area);
+                       FigurePanel& panel, const ViewFunction& draw, const Rect& area);
 
 // Draws a black screen. A key or a click ends it, and has no other effect.
 void DrawBlankScreen(UiState& ui);

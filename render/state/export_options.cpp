@@ -67,15 +67,6 @@ std::string ShortDecimal(double number) {
     return text;
 }
 
-bool CanHideServers(ViewKind view) {
-    return view == ViewById("ring") || view == ViewById("logs") || view == ViewById("diagram") ||
-           view == ViewById("terms");
-}
-
-bool HasTimeAxis(ViewKind view) {
-    return view == ViewById("diagram") || view == ViewById("clients") || view == ViewById("events");
-}
-
 std::optional<VideoFormat> VideoFormatOf(std::string_view path) {
     if (path.ends_with(".gif")) return VideoFormat::kGif;
     if (path.ends_with(".mp4")) return VideoFormat::kMp4;

@@ -82,11 +82,6 @@ struct FigureOptions {
     bool operator==(const FigureOptions&) const = default;
 };
 
-// Returns whether `FigureOptions::range_start` and `range_end` apply to this view.
-[[nodiscard]] bool HasTimeAxis(ViewKind view);
-// Returns whether this view leaves out the servers that a script hides.
-[[nodiscard]] bool CanHideServers(ViewKind view);
-
 // ---- Videos ----
 
 enum class VideoFormat : std::uint8_t { kGif, kMp4, kWebm };

@@ -5,6 +5,7 @@
 
 #include "imgui_internal.h"
 #include "render/state/html_state.h"
+#include "render/state/view_kinds.h"
 
 namespace render::views {
 
@@ -28,6 +29,10 @@ View::View(const UiContext& context, const raft::sim::Cluster& shown_cluster, co
 void View::UpdatePicture() {
     subject = PictureSubjectOf(*this);
     style = PictureStyleOf(*this);
+}
+
+void DrawWith(const ViewFunction& draw, const View& view, const Rect& area) {
+    std::visit([&](auto function) { function(view, area); }, draw);
 }
 
 void View::Open(Screen next_screen) const {

@@ -460,7 +460,7 @@ class FigureLayout {
             .log_columns = {.slide_size = shots_.front().folds_logs ? Vec2{} : logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
-                RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
+                RunView(shot, panel, views::DrawLogs, {width_, kHeightMax});
             log_columns_ = panel.log_columns;
         }
         // A side run's states are not known yet, so reserve two lines of tallies below the logs.
@@ -537,8 +537,7 @@ class FigureLayout {
         for (const Shot& shot : shots_) {
             if (!Has(shot, views::ViewById("ring"))) continue;
             views::FigurePanel panel{.log_columns = log_columns_};
-            RunView(shot, panel, &views::DrawPicture<views::DrawRing>,
-                    {size.x, size.y - FieldsHeight(shot)});
+            RunView(shot, panel, views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
             log_columns_.seating_sides = panel.log_columns.seating_sides;
             is_crowded |= panel.is_crowded;
         }
@@ -572,13 +571,12 @@ class FigureLayout {
             return std::vector(shots_.size(), width);
         }
         views::FigurePanel panel;
-        for (const Shot& shot : shots_)
-            RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
+        for (const Shot& shot : shots_) RunView(shot, panel, views::DrawLogs, {width_, kHeightMax});
         log_columns_ = panel.log_columns;
         // Measure again, now that the shared columns are known.
         std::vector<float> widths;
         for (const Shot& shot : shots_) {
-            RunView(shot, panel, &views::DrawPicture<views::DrawLogs>, {width_, kHeightMax});
+            RunView(shot, panel, views::DrawLogs, {width_, kHeightMax});
             widths.push_back(std::max(panel.needed_width, kCaptionWidthMin));
         }
         return widths;
@@ -706,7 +704,7 @@ class FigureLayout {
         // Folded logs label their other marks themselves.
         if (shots_.front().folds_logs)
             panel.log_columns = {.has_bare_terms = log_columns_.has_bare_terms};
-        return RunView(shot, panel, &views::DrawPicture<views::DrawLogsLegend>, {kHeightMax, 28});
+        return RunView(shot, panel, views::DrawLogsLegend, {kHeightMax, 28});
     }
 
     // Log panels can be narrow and report when they are too crowded. Three clusters fit across a
@@ -725,8 +723,7 @@ class FigureLayout {
             // Full rows are worth shortening the longer commands, but not crowding annotations.
             bool may_be_crowded = count % columns == 0;
             for (const Shot& shot : shots_) {
-                RunView(shot, panel, &views::DrawPicture<views::DrawLogs>,
-                        {ColumnWidth(columns), kHeightMax});
+                RunView(shot, panel, views::DrawLogs, {ColumnWidth(columns), kHeightMax});
                 may_be_crowded &=
                     HasEntriesOfWidth(panel, kEntryWidthMin) && shot.annotations.empty();
             }
@@ -742,10 +739,8 @@ class FigureLayout {
 
     [[nodiscard]] float HeightOf(views::ViewKind view, const Shot& shot, float panel_width) const {
         const auto server_count = static_cast<float>(shot.run->cluster().servers().size());
-        if (view == views::ViewById("terms")) return 110 + server_count * 20;
-        if (view == views::ViewById("roles")) return 240 + server_count * 4;
-        if (view == views::ViewById("clients")) return 210;
-        if (view == views::ViewById("internals")) return std::max(panel_width, 700.0F);
+        if (const auto height = views::RowOf(view).export_height)
+            return height({panel_width, server_count, drawing_slides_});
         if (view == views::ViewById("ring")) return ring_height_;
         // Other views draw from the top, and the unused space is cropped.
         return kHeightMax;
@@ -761,25 +756,26 @@ class FigureLayout {
         return Has(shot, views::ViewById("members")) ? kMembers : kServers;
     }
 
-    Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
+    Drawing RunView(const Shot& shot, views::FigurePanel& panel, const views::ViewFunction& draw,
+                    Vec2 size) {
         if (!follows_motion_) ui_.script_view_state = {};
         const bool hides_messages =
-            shot.hides_messages && draw == &views::DrawPicture<views::DrawRing>;
+            shot.hides_messages && draw == views::ViewFunction(views::DrawRing);
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.has_logs = std::ranges::count(shot.views, views::ViewById("logs")) > 0;
         panel.lists_fields = options_.lists_fields;
         // Folded logs are laid out as in print, and the slide enlarges them.
         panel.is_slide = panel.names_groups_inside =
             drawing_slides_ &&
-            !(shots_.front().folds_logs && draw == &views::DrawPicture<views::DrawLogs>);
+            !(shots_.front().folds_logs && draw == views::ViewFunction(views::DrawLogs));
         // The rules view always needs the event in focus.
         panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
-                            draw != &views::DrawRules;
+                            draw != views::ViewFunction(views::DrawRules);
         panel.annotations = AnnotationsIn(shot.annotations);
         panel.earlier_cluster = shot.earlier_cluster;
         panel.tally_place = TallyPlaceOf(shot, panel);
         panel.omitted_parts = shot.hidden_parts;
-        if (draw == &views::DrawPicture<views::DrawDiagram> && shot.has_client_lanes)
+        if (draw == views::ViewFunction(views::DrawDiagram) && shot.has_client_lanes)
             std::erase(panel.omitted_parts, raft::sim::ScreenPart::kClients);
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
@@ -825,16 +821,13 @@ class FigureLayout {
                                  {{"time", raft::explain::TimeText(to)}})};
         }
         ui_.settings.stage_view = view;
-        // A slide is wider than it is high.
-        const bool use_half_height = drawing_slides_ && view == views::ViewById("internals");
         // On a slide, the cluster has the scale of the logs, so that its text is as large.
         const bool use_slide_size = drawing_slides_ && view == views::ViewById("ring");
         if (use_slide_size) panel_width = slide_size_.x;
         const bool fills_slide = drawing_slides_ && !shot.run->narration().slide.view_id.empty();
-        for (float height = use_slide_size    ? slide_size_.y - FieldsHeight(shot)
-                            : fills_slide     ? slide_size_.y
-                            : use_half_height ? panel_width / 2
-                                              : HeightOf(view, shot, panel_width);
+        for (float height = use_slide_size ? slide_size_.y - FieldsHeight(shot)
+                            : fills_slide  ? slide_size_.y
+                                           : HeightOf(view, shot, panel_width);
              height <= kHeightMax; height *= 1.2F) {
             panel = {.start_time = from,
                      .end_time = to,
@@ -842,8 +835,7 @@ class FigureLayout {
                      .shows_legend = drawing_slides_ || &shot == &shots_.front(),
                      .log_columns = log_columns_,
                      .annotation_times = times.value()};
-            Drawing drawing =
-                RunView(shot, panel, views::DrawFunctionOf(view), {panel_width, height});
+            Drawing drawing = RunView(shot, panel, views::RowOf(view).draw, {panel_width, height});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
             if (drawing->overflows()) continue;
             log_columns_ = panel.log_columns;
@@ -940,7 +932,7 @@ class FigureLayout {
 
     // Adds the legend and the banner below `panels`, and crops them.
     [[nodiscard]] Figure Finish(render::DisplayList& panels) {
-        const auto draw_below = [&](views::DrawView draw) {
+        const auto draw_below = [&](const views::ViewFunction& draw) {
             views::FigurePanel panel{.log_columns = log_columns_};
             const Drawing drawing = RunView(shots_.back(), panel, draw, {width_, 28});
             const Rect bounds = drawing->Bounds();
@@ -948,7 +940,7 @@ class FigureLayout {
                                      panels.Bounds().max.y + theme_.spacing.tight - bounds.min.y});
         };
         if (HasLogs() && HasLegend()) {
-            draw_below(&views::DrawPicture<views::DrawLogsLegend>);
+            draw_below(views::DrawLogsLegend);
         } else if (log_columns_.has_bare_terms) {
             DrawParagraph(
                 panels,

@@ -458,9 +458,9 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
     constexpr views::ViewKind kRing = views::ViewById("ring");
     constexpr views::ViewKind kLogs = views::ViewById("logs");
     const auto tab = views::FindViewById(script.dock_view_id);
-    if (tab == views::ViewById("internals")) return {*tab};
-    if (tab == views::ViewById("members") || tab == views::ViewById("clients"))
-        return {kRing, *tab};
+    const auto place = tab ? views::RowOf(*tab).slide_place : views::SlidePlace::kNowhere;
+    if (place == views::SlidePlace::kAlone) return {*tab};
+    if (place == views::SlidePlace::kBesideRing) return {kRing, *tab};
     if (steps.front().summary != nullptr && !steps.front().summary->shows_logs) return {kRing};
     if (NeedsFolding(steps)) return {kLogs};
     // In a scenario about elections, the leader's no-op entry alone does not call for the logs.
