@@ -17,6 +17,7 @@
 #include "app/core/scripts/link.h"
 #include "app/core/storage/export_paths.h"
 #include "app/core/workspace/workspace.h"
+#include "app/export/figures/alt_text.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/output_files.h"

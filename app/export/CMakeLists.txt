@@ -1,8 +1,11 @@
 # Screenshots, figures and videos. The web app needs only the layout of figures and slides, and
 # the rasterizer.
 target_sources(app PRIVATE
+    figures/alt_text.cpp
     figures/export_setup.cpp
     figures/figure.cpp
+    figures/panel_rows.cpp
+    figures/shot.cpp
     figures/slides.cpp
     images/headless_imgui.cpp
     images/maker_mark.cpp)

@@ -12,6 +12,9 @@
 #include <utility>
 
 #include "app/core/scripts/assets.h"
+#include "app/export/figures/alt_text.h"
+#include "app/export/figures/panel_rows.h"
+#include "app/export/figures/shot.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/maker_mark.h"
 #include "app/shell/frame.h"
@@ -43,188 +46,7 @@ using render::Vec2;
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kPointsPerUnit = 0.775;
 
-// ---- The times shown in a figure ----
-
 using core::AnnotationLines;
-using core::AnnotationsBefore;
-using core::AnnotationsHere;
-using core::WithoutPageAnnotations;
-
-// One point in time that the figure shows.
-struct Shot {
-    // REQUIRES: `at` is positioned at that time.
-    Shot(core::Run& at, const FigureOptions& options, raft::Language language)
-        : run(&at),
-          settings(core::FigureSettingsHere(at, language)),
-          views(options.views),
-          hidden_parts(options.hidden_parts) {
-        for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
-            settings_without_messages.hidden_messages.push_back(
-                {.type = static_cast<raft::MessageType>(type)});
-        }
-    }
-
-    core::Run* run;
-    // A lesson or lecture can hide other servers or fields from one page to the next.
-    views::FigureSettings settings;
-    views::FigureSettings settings_without_messages = settings;
-    std::string heading{};  // "(b) S1 crashed."; for a single panel, its title or nothing.
-    std::string caption{};  // Stands below the panel.
-    AnnotationLines annotations{};
-    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
-    std::vector<views::ViewKind> views;
-    std::vector<raft::sim::ScreenPart> hidden_parts;
-    bool hides_messages = false;    // In the ring. A slide also hides the event in focus.
-    bool has_client_lanes = false;  // In a sequence diagram, even if client cards are hidden.
-    bool folds_logs = false;        // As in `FigureStep`.
-};
-
-constexpr std::size_t kTimesMax = 26;
-
-std::string LetterOf(std::size_t panel) {
-    return std::string(1, static_cast<char>('a' + panel));
-}
-
-// Expands "bookmarks" to one entry per bookmark of the script.
-Result<std::vector<core::TimeSpec>> ExpandBookmarks(
-    const core::LoadedScript& script, const std::vector<core::TimeSpec>& requested_times) {
-    std::vector<core::TimeSpec> times;
-    for (const core::TimeSpec& time : requested_times) {
-        if (time != core::TimeSpec{.kind = core::TimeSpec::Kind::kBookmark}) {
-            times.push_back(time);
-            continue;
-        }
-        const std::size_t count_before = times.size();
-        for (const core::ScriptBookmark& bookmark : core::LastingBookmarks(script))
-            times.push_back({.kind = time.kind, .bookmark_name = bookmark.name});
-        if (times.size() > count_before) continue;
-        return Error{
-            _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\", "
-              "or choose Save script in the Export dialog")};
-    }
-    if (times.size() <= kTimesMax) return times;
-    return Error{raft::FormatText(_("a figure can show at most {most} points in time, not {n}; "
-                                    "split it into several figures"),
-                                  {{"most", kTimesMax}, {"n", times.size()}})};
-}
-
-// Describes the latest change in `shot` since the event `previous`, or else gives its time.
-std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
-    raft::sim::History& history = shot.run->history();
-    // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
-    const auto steps =
-        raft::explain::Summarize(history, previous, history.cluster().last_event()).steps;
-    if (steps.empty()) return raft::explain::TimeText(history.now());
-    return raft::explain::Translator(language, false, &shot.settings.server_names)
-        .Say(steps.back().title);
-}
-
-// Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
-// go back in time, or start another cluster. REQUIRES: all runs are of one script.
-const raft::sim::Cluster* EarlierClusterOf(core::Run& run, const std::vector<Shot>& shots) {
-    const raft::sim::History& history = run.history();
-    for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
-        const raft::sim::History& earlier = shot->run->history();
-        const raft::sim::BranchId branch = earlier.OwnerOf(earlier.cursor());
-        if (earlier.restart_count() == history.restart_count() &&
-            history.HasReached({branch, earlier.position()}))
-            return &earlier.cluster();
-    }
-    return nullptr;
-}
-
-using Runs = std::vector<std::unique_ptr<core::Run>>;
-
-// Returns a run of `script` at each of `times`.
-Result<Runs> RunsAt(const core::LoadedScript& script, const std::vector<core::TimeSpec>& times) {
-    const raft::sim::HistoryLimits limits = LimitsForOneOf(std::max<std::size_t>(times.size(), 1));
-    // Copies of one run share its logs and its checkpoints, and have only their own event index.
-    const raft::sim::HistoryLimits limits_of_copy{
-        .max_digests = limits.max_digests, .max_reloaded_blocks = limits.max_reloaded_blocks};
-    // A run cannot seek back to a cluster that its script has replaced.
-    const bool has_one_cluster =
-        std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
-                              &raft::sim::Script::Line::command) <= 1;
-    std::optional<core::Run> finished;
-    Runs runs;
-    for (const core::TimeSpec& time : times) {
-        const bool seeks_back = has_one_cluster && !time.is_absolute();
-        if (seeks_back && !finished) {
-            finished.emplace(script, limits_of_copy);
-            finished->document().FinishScript();
-        }
-        core::Run& run = *runs.emplace_back(
-            seeks_back ? finished->Copy() : std::make_unique<core::Run>(script, limits));
-        if (const auto moved = core::GoToTime(run, time); !moved.ok()) return Error{moved.error()};
-        if (run.document().script_problem()) return Error{run.document().script_problem()->message};
-        if (run.history().is_budget_exhausted()) {
-            return Error{
-                _("reaching these points in time takes too many events for the 500 MB that they "
-                  "share; choose fewer or earlier ones")};
-        }
-    }
-    return runs;
-}
-
-// Returns the shots of the times in `options`, and stores their runs in `runs`.
-Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
-                                  raft::Language language, Runs& runs) {
-    const raft::sim::Script& script = run.script().script;
-    const auto times = ExpandBookmarks(run.script(), options.times);
-    if (!times.ok()) return Error{times.error()};
-    auto reached = RunsAt(run.script(), times.value());
-    if (!reached.ok()) return Error{reached.error()};
-    runs = std::move(reached.value());
-    std::vector<Shot> shots;
-    for (const core::TimeSpec& time : times.value()) {
-        core::Run& shot_run = *runs[shots.size()];
-        const raft::sim::EventId previous =
-            shots.empty() ? 0 : shots.back().run->cluster().last_event();
-        const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
-        Shot& shot = shots.emplace_back(shot_run, options, language);
-        shot.earlier_cluster = earlier_cluster;
-        if (!time.bookmark_name.empty())
-            shot.annotations = AnnotationsBefore(script, time.bookmark_name);
-        const raft::sim::SetBookmark bookmark =
-            shot_run.history().BookmarkCommand(time.offset == 0 ? time.bookmark_name : "");
-        shot.heading = bookmark.title.In(language);
-        shot.caption = bookmark.caption.In(language);
-        if (times.value().size() == 1) break;
-        const std::string letter = LetterOf(shots.size() - 1);
-        // By default, the window names a bookmark after its time.
-        const bool is_unnamed = bookmark.name.empty() ||
-                                bookmark.name == raft::explain::TimeText(shot_run.history().now());
-        const std::string name = !shot.heading.empty() ? shot.heading
-                                 : is_unnamed          ? TitleOf(shot, previous, language)
-                                                       : bookmark.name;
-        shot.heading = name == letter || name == std::to_string(shots.size())
-                           ? "(" + name + ")"
-                           : "(" + letter + ") " + name;
-    }
-    if (shots.empty()) {
-        shots.emplace_back(run, options, language).annotations =
-            run.lesson().lesson_runner().active() ? AnnotationsHere(run)
-                                                  : AnnotationsBefore(script, "");
-        return shots;
-    }
-    // In the compact style of the Raft paper, the script's annotations replace change highlights.
-    if (std::ranges::any_of(shots, [](const Shot& shot) {
-            return shot.settings.hides_commands && !shot.annotations.empty();
-        })) {
-        for (Shot& shot : shots) shot.earlier_cluster = &shot.run->cluster();
-    }
-    // The annotations of the last page may be false at the chosen time.
-    for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
-        shots.back().annotations.push_back(line);
-    return shots;
-}
-
-std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {
-    std::vector<const raft::sim::Annotation*> annotations;
-    for (const auto* line : lines) annotations.push_back(line->command.As<raft::sim::Annotation>());
-    return annotations;
-}
-
 using AnnotationTimes = decltype(views::FigurePanel::annotation_times);
 
 // Resolves the time ranges of the annotations of `shot`. Fails if an event does not occur.
@@ -247,77 +69,6 @@ Result<AnnotationTimes> AnnotationTimesOf(const Shot& shot) {
                                       {{"line", line->line_number}, {"sentence", why}})};
     }
     return times;
-}
-
-// ---- Alt text ----
-
-// Returns " 1 1 4". A long log is folded, like its picture, into its last terms: " … 3×120 4×80".
-std::string TermsInLog(const raft::Log& log) {
-    constexpr std::size_t kWordsMax = 16;
-    const bool folds = log.last_index() - log.base().index > kWordsMax;
-    const auto term_at = [&](raft::Index index) {
-        return raft::sim::IsHole(log.At(index)) ? "_" : std::to_string(log.At(index).term);
-    };
-    std::string text;
-    raft::Index last = log.last_index();
-    for (std::size_t words = 0; last >= log.first_index() && words < kWordsMax; ++words) {
-        raft::Index first = last;
-        while (folds && first > log.first_index() && term_at(first - 1) == term_at(last)) --first;
-        const std::string count = first < last ? "×" + std::to_string(last - first + 1) : "";
-        text.insert(0, " " + term_at(last) + count);
-        last = first - 1;
-    }
-    return last > 0 ? " …" + text : text;
-}
-
-// "S1: 1 1 4; S2: 1"
-std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSettings& settings,
-                        raft::Language language) {
-    std::string text;
-    for (const raft::sim::Server& server : cluster.servers()) {
-        if (raft::Contains(settings.hidden_servers, server.id())) continue;
-        const raft::Log& log = server.node().log();
-        text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
-        if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
-        text += TermsInLog(log);
-    }
-    return text;
-}
-
-std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
-                           const AnnotationLines& omitted_annotations, raft::Language language) {
-    std::string text;
-    const auto add_verbatim = [&](const std::string& sentence) {
-        if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
-    };
-    const raft::explain::Translator translator(language, false,
-                                               &shots.front().settings.server_names);
-    const auto add = [&](const std::string& sentence) {
-        add_verbatim(translator.Relabel(sentence));
-    };
-    for (const Shot& shot : shots) {
-        const raft::sim::Cluster& cluster = shot.run->cluster();
-        if (shot.caption.empty()) {
-            const bool has_title = !shot.heading.empty() && !shot.heading.ends_with(')');
-            add_verbatim(has_title && !shot.heading.ends_with('.') ? shot.heading + ":"
-                                                                   : shot.heading);
-            add(AltTextOf(cluster, language));
-        } else {
-            add_verbatim(shot.heading.empty() ? shot.caption : shot.heading + ": " + shot.caption);
-        }
-        if (include_logs) {
-            add(raft::FormatText(
-                    _("Terms of the log entries: {logs}."),
-                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, shot.settings, language))}})
-                    .In(language));
-        }
-        for (const auto* line : shot.annotations) {
-            const auto& note = *line->command.template As<raft::sim::Annotation>();
-            if (note.text.empty() || std::ranges::count(omitted_annotations, line) > 0) continue;
-            add(render::views::SubjectOf(note).In(language) + ": " + note.text.In(language) + ".");
-        }
-    }
-    return text;
 }
 
 // ---- Layout ----
@@ -353,58 +104,6 @@ bool HasEntriesOfWidth(const views::FigurePanel& panel, float width) {
     return std::ranges::all_of(panel.anchors, [&](const views::Anchor& anchor) {
         return anchor.target.entries.empty() || anchor.box.width() >= width;
     });
-}
-
-constexpr float kPanelGap = 14;
-
-// The place of a panel in its row.
-struct PanelCell {
-    float left = 0;
-    float width = 0;
-};
-using PanelRow = std::vector<PanelCell>;
-
-// Divides `width` as evenly as the panels' `needs` allow. Returns no cells if they do not fit.
-PanelRow RowFor(std::span<const float> needs, float width, float gap) {
-    // A share of more than half a page would only spread the panels too far apart.
-    for (int share = views::kHalfPageWidth; share >= 0; --share) {
-        PanelRow row;
-        float left = 0;
-        for (const float need : needs) {
-            row.push_back({left, Clamp(static_cast<float>(share), std::min(need, width), width)});
-            // As a last resort, the gaps shrink.
-            left += row.back().width + gap * (share > 0 ? 1 : 0.65F);
-        }
-        if (row.back().left + row.back().width <= width) return row;
-    }
-    return {};
-}
-
-// Breaks panels that need these widths into the fewest rows of about equal length. Their columns
-// line up if that leaves at most one cell free, which the last caption then takes.
-std::vector<PanelRow> RowsFor(std::span<const float> needs, float width, float gap) {
-    for (std::size_t row_count = 1;; ++row_count) {
-        const std::size_t length = needs.size() / row_count;
-        const std::size_t longer_count = needs.size() % row_count;
-        const std::size_t columns = length + (longer_count > 0 ? 1 : 0);
-        const std::size_t free_count = columns * row_count - needs.size();
-        std::vector<float> column_needs(columns);
-        for (std::size_t i = 0; i < needs.size(); ++i)
-            column_needs[i % columns] = std::max(column_needs[i % columns], needs[i]);
-        if (const PanelRow aligned = RowFor(column_needs, width, gap);
-            free_count <= 1 && !aligned.empty()) {
-            std::vector grid(row_count, aligned);
-            grid.back().resize(columns - free_count);
-            return grid;
-        }
-        std::vector<PanelRow> rows;
-        for (std::size_t row = 0; row < row_count; ++row) {
-            const std::size_t first = row * length + std::min(row, longer_count);
-            rows.push_back(
-                RowFor(needs.subspan(first, length + (row < longer_count ? 1 : 0)), width, gap));
-        }
-        if (std::ranges::none_of(rows, &PanelRow::empty)) return rows;
-    }
 }
 
 // Arranges the panels in a grid with as many columns as stay legible. It draws only one figure.
@@ -1023,83 +722,11 @@ class FigureLayout {
     bool follows_motion_ = false;  // Views keep their layout from one call to the next.
 };
 
-// Returns whether the script's `show` lists `part`: on the page of `shot` or, without pages, in its
-// last `show` line.
-bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
-    auto parts = shot.run->narration().visible_parts;
-    for (const raft::sim::Script::Line& line : shot.run->script().script.lines) {
-        const auto* const show = line.command.As<raft::sim::Show>();
-        if (show != nullptr && !shot.run->lesson().lesson_runner().active()) parts = show->parts;
-    }
-    return parts && std::ranges::count(*parts, part) > 0;
-}
-
-// Hides the optional marks that neither `options` nor the script requests, and applies the result
-// to `ui` and to each shot.
-void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
-    using enum raft::sim::ScreenPart;
-    const bool has_client_lanes = std::ranges::count(options.hidden_parts, kClients) == 0;
-    for (const views::FigureMark& mark : views::kFigureMarks) {
-        const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
-        if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
-            std::ranges::none_of(shots, asks))
-            options.hidden_parts.push_back(mark.part);
-    }
-    ui.show_state_machines = std::ranges::count(options.hidden_parts, kValues) == 0;
-    ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
-    for (Shot& shot : shots) {
-        shot.hidden_parts = options.hidden_parts;
-        shot.has_client_lanes = has_client_lanes;
-        shot.hides_messages = options.hides_messages;
-    }
-}
-
 std::size_t RoundedHeightMm(const Figure& figure) {
     return static_cast<std::size_t>(std::ceil(figure.height_mm()));
 }
 
 }  // namespace
-
-std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
-    const raft::explain::Translator translator(language);
-    const auto say = [&](const raft::MsgId& text, const raft::Node& node) {
-        return translator.Say(text, {{"n", std::to_string(cluster.servers().size())},
-                                     {"time", raft::explain::TimeText(cluster.now())},
-                                     {"server", raft::PrintServer(node.id())},
-                                     {"term", std::to_string(node.current_term())},
-                                     {"highest", std::to_string(cluster.highest_term())},
-                                     {"last", std::to_string(node.log().last_index())},
-                                     {"commit", std::to_string(node.commit_index())}});
-    };
-    const auto leader = cluster.leader();
-    if (!leader) {
-        return say(cluster.imported_trace()
-                       ? _("A recording of {n} servers at {time}: no leader is known.")
-                       : _("A Raft cluster of {n} servers at {time}: there is no leader, and the "
-                           "highest term is {highest}."),
-                   cluster.servers().front().node());
-    }
-    std::string text =
-        say(cluster.imported_trace()
-                ? _("A recording of {n} servers at {time}: {server} is the leader.")
-                : _("A Raft cluster of {n} servers at {time}: {server} is the leader of term "
-                    "{term} and has committed {commit} of {last} entries."),
-            cluster.server(*leader).node());
-    for (const raft::sim::Server& server : cluster.servers()) {
-        if (views::RoleOf(server) == views::DisplayRole::kLeader && server.id() != *leader)
-            text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
-    }
-    return text;
-}
-
-raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count) {
-    raft::sim::HistoryLimits limits;
-    limits.max_bytes /= run_count;
-    limits.max_checkpoint_bytes /= run_count;
-    limits.max_digests /= run_count;
-    limits.max_reloaded_blocks = limits.max_reloaded_blocks / run_count + 1;
-    return limits;
-}
 
 Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOptions& options) {
     if (options.use_serif_font && !core::FindAsset("fonts/Serif-Regular.ttf")) {

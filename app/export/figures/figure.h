@@ -44,12 +44,6 @@ struct Figure {
 // Leaves room for a caption on A4 and on letter paper.
 inline constexpr std::size_t kPageHeightMm = 220;
 
-// Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
-[[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);
-
-// Returns the limits for each of `run_count` runs that exist at once, as one does for each slide.
-[[nodiscard]] raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count);
-
 // Draws the figure described by `options`. Text is 8 to 10 points high at the given width, and a
 // narrower drawing is centered. Several times are labelled (a), (b), (c) and carry the script's
 // notes and arrows. Returns an error if a time never occurs in the run, or if part of the cluster

@@ -14,6 +14,7 @@
 
 #include "app/core/runs/export_script.h"
 #include "app/core/runs/time_spec.h"
+#include "app/export/figures/shot.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/shell/frame.h"
 #include "raft/base/text.h"

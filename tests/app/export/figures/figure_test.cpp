@@ -12,6 +12,7 @@
 #include <set>
 
 #include "app/core/scripts/assets.h"
+#include "app/export/figures/alt_text.h"
 #include "app/os/files.h"
 #include "raft/base/random.h"
 #include "raft/verify/fuzz/fuzzer.h"

@@ -1,0 +1,70 @@
+// `Shot`: one point in time that a figure or a slide shows.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "app/core/runs/time_spec.h"
+#include "app/core/runs/run.h"
+#include "render/picture/parts/annotations.h"
+#include "render/state/export_options.h"
+#include "render/state/ui_state.h"
+
+namespace app::exports {
+
+namespace views = render::views;
+
+using views::FigureOptions;
+
+struct Shot {
+    // REQUIRES: `at` is positioned at that time.
+    Shot(core::Run& at, const FigureOptions& options, raft::Language language)
+        : run(&at),
+          settings(core::FigureSettingsHere(at, language)),
+          views(options.views),
+          hidden_parts(options.hidden_parts) {
+        for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
+            settings_without_messages.hidden_messages.push_back(
+                {.type = static_cast<raft::MessageType>(type)});
+        }
+    }
+
+    core::Run* run;
+    // A lesson or lecture can hide other servers or fields from one page to the next.
+    views::FigureSettings settings;
+    views::FigureSettings settings_without_messages = settings;
+    std::string heading{};  // "(b) S1 crashed."; for a single panel, its title or nothing.
+    std::string caption{};  // Stands below the panel.
+    core::AnnotationLines annotations{};
+    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
+    std::vector<views::ViewKind> views;
+    std::vector<raft::sim::ScreenPart> hidden_parts;
+    bool hides_messages = false;    // In the ring. A slide also hides the event in focus.
+    bool has_client_lanes = false;  // In a sequence diagram, even if client cards are hidden.
+    bool folds_logs = false;        // As in `FigureStep`.
+};
+
+[[nodiscard]] std::vector<const raft::sim::Annotation*> AnnotationsIn(
+    const core::AnnotationLines& lines);
+
+// Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
+// go back in time, or start another cluster. REQUIRES: all runs are of one script.
+[[nodiscard]] const raft::sim::Cluster* EarlierClusterOf(core::Run& run,
+                                                         const std::vector<Shot>& shots);
+
+// Returns the limits for each of `run_count` runs that exist at once, as one does for each slide.
+[[nodiscard]] raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count);
+
+using Runs = std::vector<std::unique_ptr<core::Run>>;
+
+// Returns the shots of the times in `options`, and stores their runs in `runs`.
+[[nodiscard]] Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
+                                                raft::Language language, Runs& runs);
+
+// Hides the optional marks that neither `options` nor the script requests, and applies the result
+// to `ui` and to each shot.
+void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options);
+
+}  // namespace app::exports
