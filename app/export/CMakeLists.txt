@@ -4,11 +4,14 @@ target_sources(app PRIVATE
     figures/alt_text.cpp
     figures/export_setup.cpp
     figures/figure.cpp
-    figures/panel_rows.cpp
+    figures/figure_layout.cpp
+    figures/panel_drawer.cpp
+    figures/printed_figure.cpp
     figures/shot.cpp
     figures/slides.cpp
     images/headless_imgui.cpp
-    images/maker_mark.cpp)
+    images/maker_mark.cpp
+    slides/slide_pictures.cpp)
 raftarium_hot_sources(app images/rasterizer.cpp)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.

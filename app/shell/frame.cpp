@@ -99,9 +99,9 @@ std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& s
         step);
 }
 
-void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
-                   views::FigurePanel& panel, const views::ViewFunction& draw,
-                   const render::Rect& area) {
+views::PanelReport RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
+                                 const views::PanelRequest& panel, const views::ViewFunction& draw,
+                                 const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
@@ -112,7 +112,7 @@ void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_con
         AddFocusedEvent(run, app_state);
     }
     if (panel.is_slide && activity != core::Activity::kFree) AddEarlierCluster(run, app_state);
-    views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
+    return views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }
 
 }  // namespace app::shell

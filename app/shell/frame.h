@@ -29,8 +29,10 @@ void DrawForAudience(Workspace& workspace, views::Screen screen, views::UiState&
                                     const raft::LocalizedText& step = {});
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
-void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
-                   views::FigurePanel& panel, const views::ViewFunction& draw,
-                   const render::Rect& area);
+[[nodiscard]] views::PanelReport RunFigureView(Run& run, views::UiState& ui,
+                                               const render::UiContext& ui_context,
+                                               const views::PanelRequest& panel,
+                                               const views::ViewFunction& draw,
+                                               const render::Rect& area);
 
 }  // namespace app::shell

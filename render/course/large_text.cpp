@@ -70,8 +70,8 @@ View WithTheme(const View& view, const Theme& theme) {
     View themed({theme, view.fonts, view.shows_tooltips, view.shows_controls, view.export_canvas,
                  view.recording_canvas},
                 view.cluster, view.app_state, view.translator, view.ui, view.intents,
-                view.figure_panel);
-    themed.report = view.report;
+                view.figure_panel, view.report);
+    themed.request = view.request;
     return themed;
 }
 

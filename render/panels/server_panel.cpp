@@ -784,8 +784,7 @@ void DrawServerPanel(const View& view, const Rect& rect) {
     }
     if (title.empty()) {
         if (view.figure_panel != nullptr)
-            view.figure_panel->fit_error =
-                _("the server view needs a selection, such as --select S3");
+            view.report->fit_error = _("the server view needs a selection, such as --select S3");
         DrawNoSelection(view, rect, why_height == 0);
         return EndPanel();
     }

@@ -635,9 +635,11 @@ void DrawExportedFrame(View view, Vec2 size) {
 
 }  // namespace
 
-void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
-                       FigurePanel& panel, const ViewFunction& draw, const Rect& area) {
+PanelReport DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
+                              const PanelRequest& panel, const ViewFunction& draw,
+                              const Rect& area) {
     std::vector<Intent> intents;
+    PanelReport report{.log_columns = panel.log_columns};
     const View view{ui_context,
                     app_state.history.cluster(),
                     app_state,
@@ -645,10 +647,12 @@ void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, U
                                &panel.settings->server_names),
                     ui,
                     intents,
-                    &panel};
+                    &panel,
+                    &report};
     BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
     DrawWith(draw, view, area);
     ImGui::End();
+    return report;
 }
 
 std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,

@@ -24,8 +24,9 @@ namespace render::views {
 
 // Draws one view for a figure, in its own window. `draw` is a `ViewSpec::draw` or a
 // similar function. REQUIRES: `UiContext::export_canvas` is set.
-void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
-                       FigurePanel& panel, const ViewFunction& draw, const Rect& area);
+[[nodiscard]] PanelReport DrawViewForFigure(const UiContext& ui_context, const AppState& app_state,
+                                            UiState& ui, const PanelRequest& panel,
+                                            const ViewFunction& draw, const Rect& area);
 
 // Draws a black screen. A key or a click ends it, and has no other effect.
 void DrawBlankScreen(UiState& ui);

@@ -1,4 +1,4 @@
-// One panel of an exported figure: the options passed to its view, and the results reported back.
+// One panel of an exported figure: what its view is asked to draw, and what the view reports back.
 #pragma once
 
 #include <cstdint>
@@ -90,16 +90,15 @@ enum class TallyPlace : std::uint8_t {
     kMembers,  // In the Membership view.
 };
 
-// Passed to a view as `View::figure_panel` while it draws a figure.
-struct FigurePanel {
-    // ---- Input ----
+// What a view is asked to draw for a figure.
+struct PanelRequest {
     raft::sim::Micros start_time = 0;  // The range shown by a view with a time axis.
     raft::sim::Micros end_time = 0;
     // `start_time` was set explicitly; otherwise a view may start later.
     bool has_explicit_start = false;
     std::vector<raft::sim::ScreenPart> omitted_parts{};
-    bool shows_legend = true;  // Set for only one panel of a figure.
-    LogColumns log_columns{};
+    bool shows_legend = true;          // Set for only one panel of a figure.
+    LogColumns log_columns{};          // As far as they have been measured.
     bool is_slide = false;             // It will be projected.
     bool names_groups_inside = false;  // Within the outline around their discs, if possible.
     bool hides_focus = false;          // Draw the cluster as if no event were in focus.
@@ -114,14 +113,18 @@ struct FigurePanel {
     std::vector<const raft::sim::Annotation*> annotations{};
     // For a sequence diagram: the times of those that have a time range.
     std::map<const raft::sim::Annotation*, raft::sim::Range> annotation_times{};
+};
 
-    // ---- Output ----
+// What a view has drawn, or left out.
+struct PanelReport {
+    LogColumns log_columns{};  // Those of the request, extended to fit this panel.
     std::vector<Anchor> anchors{};
     std::vector<HitArea> hit_areas{};  // Of messages and links, which `anchors` do not identify.
     std::optional<Rect> bounds{};      // In the window: the bounds of the panels that have anchors.
-    // For a sequence diagram: the area of its lanes, and the x of a time. It also sets
-    // `start_time`.
+    // For a sequence diagram: the area of its lanes, the time at which they begin, and the x of a
+    // time.
     std::optional<Rect> time_axis_rect{};
+    raft::sim::Micros time_axis_start = 0;
     std::function<float(raft::sim::Micros)> x_of_time{};
     std::vector<Rect> background_rects{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.

@@ -190,11 +190,11 @@ void AdaptToProjector(PictureStyle& style, const View& view) {
     style.keeps_ring_font = style.shows_bug_banner = true;
 }
 
-void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
+void AdaptToFigure(PictureStyle& style, const View& view, const PanelRequest& panel) {
     const float font_size = view.theme.font_size.tiny;
     style.settings = panel.settings;
     style.time_range = {panel.start_time, panel.end_time, panel.has_explicit_start};
-    style.shared_log_columns = &panel.log_columns;
+    style.shared_log_columns = &view.report->log_columns;
     style.shows_key = panel.shows_legend;
     style.hides_server_terms = std::ranges::count(panel.omitted_parts, ScreenPart::kTerms) > 0;
     style.shows_areas = style.shows_areas && !HasGroup(panel.annotations);

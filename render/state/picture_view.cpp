@@ -45,12 +45,12 @@ bool PictureView::IsHighlighted(const Target& target) const {
 }
 
 static void AddAnchor(const PictureView& view, raft::sim::ScreenTargets target, const Rect& box) {
-    FigurePanel& panel = *view.report;
-    panel.anchors.push_back({std::move(target), box});
+    PanelReport& report = *view.report;
+    report.anchors.push_back({std::move(target), box});
     if (view.export_canvas != nullptr) return;
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect window{corner, corner + FromImgui(ImGui::GetWindowSize())};
-    panel.bounds = Union(panel.bounds.value_or(window), window);
+    report.bounds = Union(report.bounds.value_or(window), window);
 }
 
 void PictureView::AnchorAt(const Rect& box, raft::NodeId server) const {

@@ -100,9 +100,10 @@ struct PictureView : UiContext {
     PictureInput& input;
     const PictureMemory memory;
     std::vector<Intent>& intents;
-    // Where the picture reports what it has drawn or left out: a figure's panel, or one for the
-    // window's annotations. Null if there are neither.
-    FigurePanel* report = nullptr;
+    // What the picture is asked to draw, and where it reports what it has drawn or left out: for a
+    // figure's panel, or for the window's annotations. Otherwise both are null.
+    const PanelRequest* request = nullptr;
+    PanelReport* report = nullptr;
     PictureStyle style{};
     PictureSubject subject{};
 

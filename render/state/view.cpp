@@ -11,7 +11,7 @@ namespace render::views {
 
 View::View(const UiContext& context, const raft::sim::Cluster& shown_cluster, const AppState& state,
            Translator text_translator, UiState& ui_state, std::vector<Intent>& posted_intents,
-           FigurePanel* panel)
+           const PanelRequest* panel, PanelReport* panel_report)
     : PictureView{context,
                   shown_cluster,
                   {state.history, state.recent_events, state.milestones, state.find_event},
@@ -19,7 +19,8 @@ View::View(const UiContext& context, const raft::sim::Cluster& shown_cluster, co
                   ui_state.picture,
                   {ui_state.view_state, ui_state.script_view_state, ui_state.needs_another_frame},
                   posted_intents,
-                  panel},
+                  panel,
+                  panel_report},
       app_state(state),
       ui(ui_state),
       figure_panel(panel) {

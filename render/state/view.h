@@ -25,11 +25,11 @@ namespace render::views {
 struct View : PictureView {
     View(const UiContext& context, const raft::sim::Cluster& shown_cluster, const AppState& state,
          Translator text_translator, UiState& ui_state, std::vector<Intent>& posted_intents,
-         FigurePanel* panel = nullptr);
+         const PanelRequest* panel = nullptr, PanelReport* panel_report = nullptr);
 
     const AppState& app_state;
     UiState& ui;
-    FigurePanel* figure_panel;  // Set exactly when `export_canvas` is: while drawing a figure.
+    const PanelRequest* figure_panel;  // Set exactly when `export_canvas` is: for a figure.
 
     // Sets `style` and `subject`. Call it after changing what they follow from.
     void UpdatePicture();

@@ -80,7 +80,7 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
     return text;
 }
 
-std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
+std::string AltTextOfShots(std::span<const Shot> shots,
                            const core::AnnotationLines& omitted_annotations,
                            raft::Language language) {
     std::string text;
@@ -102,7 +102,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
         } else {
             add_verbatim(shot.heading.empty() ? shot.caption : shot.heading + ": " + shot.caption);
         }
-        if (include_logs) {
+        if (shot.Has(views::ViewById("logs"))) {
             add(raft::FormatText(
                     _("Terms of the log entries: {logs}."),
                     {{"logs", raft::LocalizedText(TermsInLogs(cluster, shot.settings, language))}})

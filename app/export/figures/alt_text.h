@@ -1,6 +1,7 @@
 // Describes figures and slides in words, for readers who cannot see them.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -12,7 +13,7 @@ namespace app::exports {
 [[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);
 
 // Describes each of `shots`, and those of its annotations that were not omitted.
-[[nodiscard]] std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
+[[nodiscard]] std::string AltTextOfShots(std::span<const Shot> shots,
                                          const core::AnnotationLines& omitted_annotations,
                                          raft::Language language);
 

@@ -184,21 +184,25 @@ Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
     return shots;
 }
 
-void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
+void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options) {
     using enum raft::sim::ScreenPart;
     const bool has_client_lanes = std::ranges::count(options.hidden_parts, kClients) == 0;
+    std::vector<raft::sim::ScreenPart> hidden_parts = options.hidden_parts;
     for (const views::FigureMark& mark : views::kFigureMarks) {
         const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
         if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
             std::ranges::none_of(shots, asks))
-            options.hidden_parts.push_back(mark.part);
+            hidden_parts.push_back(mark.part);
     }
-    ui.show_state_machines = std::ranges::count(options.hidden_parts, kValues) == 0;
-    ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
+    ui.show_state_machines = std::ranges::count(hidden_parts, kValues) == 0;
+    ui.show_disks = std::ranges::count(hidden_parts, kDisks) == 0;
     for (Shot& shot : shots) {
-        shot.hidden_parts = options.hidden_parts;
+        shot.hidden_parts = hidden_parts;
         shot.has_client_lanes = has_client_lanes;
         shot.hides_messages = options.hides_messages;
+        shot.hides_focus = !options.shows_focus;
+        shot.lists_fields = options.lists_fields;
+        shot.shows_key = &shot == &shots.front();
     }
 }
 

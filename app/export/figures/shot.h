@@ -1,16 +1,18 @@
 // `Shot`: one point in time that a figure or a slide shows.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "app/core/runs/time_spec.h"
 #include "app/core/runs/run.h"
+#include "app/core/runs/time_spec.h"
 #include "render/picture/parts/annotations.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
+#include "render/state/view_kinds.h"
 
 namespace app::exports {
 
@@ -31,6 +33,10 @@ struct Shot {
         }
     }
 
+    [[nodiscard]] bool Has(views::ViewKind view) const {
+        return std::ranges::count(views, view) > 0;
+    }
+
     core::Run* run;
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
@@ -38,12 +44,18 @@ struct Shot {
     std::string heading{};  // "(b) S1 crashed."; for a single panel, its title or nothing.
     std::string caption{};  // Stands below the panel.
     core::AnnotationLines annotations{};
-    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
+    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `PanelRequest`.
     std::vector<views::ViewKind> views;
     std::vector<raft::sim::ScreenPart> hidden_parts;
-    bool hides_messages = false;    // In the ring. A slide also hides the event in focus.
+    bool is_slide = false;
+    bool hides_messages = false;    // In the ring.
+    bool hides_focus = false;       // The event in focus, except in the rules.
+    bool allows_fields = true;      // Those of the message in focus, below the ring.
+    bool lists_fields = false;      // As in `FigureOptions`.
+    bool shows_key = true;          // The panels of a figure need it only once.
     bool has_client_lanes = false;  // In a sequence diagram, even if client cards are hidden.
-    bool folds_logs = false;        // As in `FigureStep`.
+    bool folds_logs = false;        // Even on a slide, the logs are laid out as in print.
+    bool keeps_motion = false;      // Views continue from the layout of the previous shot.
 };
 
 [[nodiscard]] std::vector<const raft::sim::Annotation*> AnnotationsIn(
@@ -65,6 +77,6 @@ using Runs = std::vector<std::unique_ptr<core::Run>>;
 
 // Hides the optional marks that neither `options` nor the script requests, and applies the result
 // to `ui` and to each shot.
-void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options);
+void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options);
 
 }  // namespace app::exports

@@ -16,6 +16,7 @@
 #include "app/core/runs/time_spec.h"
 #include "app/export/figures/shot.h"
 #include "app/export/images/headless_imgui.h"
+#include "app/export/slides/slide_pictures.h"
 #include "app/shell/frame.h"
 #include "raft/base/text.h"
 #include "raft/course/lessons/script_pages.h"
@@ -845,7 +846,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
                 !core::CanDrawMark(figure_options.views, *steps[i].mark))
                 wanted[i].end_line = steps[i].end_line - 1;
         }
-        return DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
+        return DrawSlidePictures(wanted, ui, figure_options, LogsSize(figure_options, layout));
     };
     auto drawn = draw();
     if (!drawn.ok() && wanted.front().folds_logs) {
@@ -920,8 +921,8 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     for (const SlideStep& step : steps) wanted.push_back({.run = step.run.get(), .is_panel = true});
     const FigureOptions figure_options{.views = {views::ViewById("logs")},
                                        .hidden_parts = options.hidden_parts};
-    const auto drawn = DrawFigureSteps(wanted, SlideUiState(part, options), figure_options,
-                                       room * (1 / kLogsScale));
+    const auto drawn = DrawSlidePictures(wanted, SlideUiState(part, options), figure_options,
+                                         room * (1 / kLogsScale));
     if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
     const Rect bounds = BoundsAtAllSteps(drawn.value().steps, 0);
     const float scale = std::min(room.x / bounds.width(), room.y / bounds.height());

@@ -42,7 +42,7 @@ class LogFolder {
         edges_.insert(scene.committed_index + 1);
         if (const auto conflict = ConflictOf(view))
             edges_.insert({conflict->index, conflict->index + 1});
-        for (const raft::sim::Annotation* annotation : view.report->annotations) {
+        for (const raft::sim::Annotation* annotation : view.request->annotations) {
             NoteRanges(annotation->targets);
             NoteRanges(annotation->arrow_targets);
         }
@@ -130,7 +130,7 @@ class LogFolder {
     // A caption tells what has happened since the previous panel, also where no box marks it. So
     // the ends of the entries that were stored or committed meanwhile count as marked too.
     void NoteChanges() {
-        const raft::sim::Cluster* const earlier = view_.report->earlier_cluster;
+        const raft::sim::Cluster* const earlier = view_.request->earlier_cluster;
         const auto note = [&](Index before, Index now) {
             if (before < now) marked_indexes_.insert({before + 1, now});
         };

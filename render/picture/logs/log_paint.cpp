@@ -698,7 +698,7 @@ void PaintLogHeader(const PictureView& view, Canvas& canvas, const LogScene& sce
     }
     DrawLogHeader(view, canvas, scene.row, scene.last_numbered_index, scene.header,
                   scene.font_size);
-    if (view.style.labels_in_place && view.report->shows_legend) {
+    if (view.style.labels_in_place && view.request->shows_legend) {
         canvas.Text({scene.entries_left() - 2 * scene.head_style.padding, scene.header.center().y},
                     view.Say(_("index")),
                     {theme.text_muted, scene.font_size, FontKind::kRegular, Align::kRight});

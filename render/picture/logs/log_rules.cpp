@@ -313,7 +313,7 @@ std::optional<LogConflict> AppliedConflictAt(const raft::sim::Cluster& cluster, 
 }  // namespace
 
 bool IsAnnotatedFigure(const PictureView& view) {
-    return view.style.shared_log_columns != nullptr && !view.report->annotations.empty();
+    return view.style.shared_log_columns != nullptr && !view.request->annotations.empty();
 }
 
 std::optional<LogComparison> ComparisonInFocus(const PictureView& view) {
@@ -423,9 +423,9 @@ std::vector<EarlierLog> EarlierLogsOf(const PictureView& view) {
     const raft::sim::Cluster& cluster = view.cluster;
     std::vector<EarlierLog> logs(cluster.servers().size());
     if (view.style.labels_in_place) return logs;
-    if (view.report != nullptr && view.report->earlier_cluster != nullptr) {
+    if (view.request != nullptr && view.request->earlier_cluster != nullptr) {
         static const raft::Log kEmptyLog;
-        const auto& servers = view.report->earlier_cluster->servers();
+        const auto& servers = view.request->earlier_cluster->servers();
         for (Slot slot = 0; slot < logs.size(); ++slot)
             logs[slot] = {slot < servers.size() ? &servers[slot].node().log() : &kEmptyLog, true};
         return logs;

@@ -51,7 +51,7 @@ void DrawComparisonText(const PictureView& view, Canvas& canvas, const LogCompar
                         Vec2 start, float right, float font_size);
 
 // Returns, by slot, the earlier logs against which the rows show their changes: those of
-// `FigurePanel::earlier_cluster`, or else each log before its latest deletion, if that happened a
+// `PanelRequest::earlier_cluster`, or else each log before its latest deletion, if that happened a
 // moment ago or since the previous page. The pointers are valid until the next frame.
 [[nodiscard]] std::vector<EarlierLog> EarlierLogsOf(const PictureView& view);
 

@@ -91,7 +91,7 @@ std::vector<raft::NodeId> ShadedServers(const PictureView& view) {
 void MeasureAnnotations(const PictureView& view, Canvas& metrics, LogColumns& columns) {
     constexpr float kMessageArrowWidth = 135;  // With its fields.
     // Annotations may refer to empty slots beyond all logs.
-    for (const raft::sim::Annotation* annotation : view.report->annotations) {
+    for (const raft::sim::Annotation* annotation : view.request->annotations) {
         if (annotation->kind == raft::sim::Annotation::Kind::kArrow &&
             annotation->arrow_targets.empty())
             columns.margin_right = std::max(columns.margin_right, kMessageArrowWidth);
@@ -860,7 +860,7 @@ class LogLayouter {
         std::vector<float>& margins = columns_.margin_below;
         margins.resize(std::max(margins.size(), view_.cluster.servers().size()));
         float& margin = margins[SlotOf(view_.cluster, log.server->id())];
-        if (view_.report->annotations.empty()) return margin;
+        if (view_.request->annotations.empty()) return margin;
         // A brace is placed at the anchors of its row.
         AnchorRow(view_, scene_, log);
         const float next_row_y = log.row_layout.top_left.y + log.row_layout.row_pitch;
@@ -869,7 +869,7 @@ class LogLayouter {
         return margin;
     }
 
-    // The same panel may have been used to measure the logs at another time.
+    // The report may have been used to measure these logs, or those of another panel.
     void ForgetAnchors() const {
         if (scene_.is_in_window) return;
         view_.report->anchors.clear();

@@ -118,11 +118,11 @@ struct LogMotion {
 
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
 // `PictureStyle::shared_log_columns`, extends those columns. If logs with labels in place do not
-// fit, sets `FigurePanel::fit_error` and returns nullopt.
+// fit, sets `PanelReport::fit_error` and returns nullopt.
 [[nodiscard]] std::optional<LogScene> LogSceneOf(const PictureView& view, Canvas& metrics,
                                                  const Rect& area, LogMotion& motion);
 // Chooses the columns for `PictureStyle::labels_in_place`, so that the logs, their labels and the
-// state machines end at x = `right` if possible. Sets `FigurePanel::needed_width`.
+// state machines end at x = `right` if possible. Sets `PanelReport::needed_width`.
 void FoldColumns(const PictureView& view, Canvas& metrics, float right, LogScene& scene);
 
 // ---- Cells and bands ----

@@ -241,8 +241,8 @@ void DrawScene(const PictureView& view, const Rect& area) {
     LogsWindow window(view, *scene);
     window.DrawRows();
     // Annotations may also use the margins above and below the rows.
-    if (FigurePanel* const panel = view.report; panel != nullptr && panel->bounds)
-        panel->bounds = Union(*panel->bounds, area);
+    if (view.report != nullptr && view.report->bounds)
+        view.report->bounds = Union(*view.report->bounds, area);
     PaintLogFooter(view, canvas, *scene, window.DrawProgressLink(canvas));
 }
 
@@ -298,6 +298,7 @@ void AddLogsPicture(Form& form, const PictureView& view) {
                    .shows_stale_leaders = false,
                    .shows_selection = false,
                    .log_font_size = view.theme.font_size.tiny};
+    still.request = nullptr;
     still.report = nullptr;
     const auto row_count = static_cast<float>(ShownSlots(still).size());
     form.NewLine();
@@ -314,7 +315,8 @@ void AddLogsPanel(Form& form, const PictureView& view, std::span<const raft::sim
     constexpr float kHeaderAndFooterHeight = 3;
     RecentEvents no_events;
     const ClusterPast no_past{view.past.history, no_events, nullptr, view.past.find_event};
-    FigurePanel panel;
+    PanelRequest request;
+    PanelReport report;
     const auto view_of = [&](std::size_t i) {
         PictureView still{static_cast<const UiContext&>(view),
                           clusters[i],
@@ -323,12 +325,13 @@ void AddLogsPanel(Form& form, const PictureView& view, std::span<const raft::sim
                           view.input,
                           view.memory,
                           view.intents,
-                          &panel};
+                          &request,
+                          &report};
         still.style = {
             .shows_selection = false, .shows_disk_writes = false, .shared_log_columns = &columns};
         for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
             still.style.parts |= 1U << static_cast<unsigned>(part);
-        panel.earlier_cluster = i > 0 ? &clusters[i - 1] : nullptr;
+        request.earlier_cluster = i > 0 ? &clusters[i - 1] : nullptr;
         return still;
     };
     const auto draw = [&](Canvas& canvas, const Rect& area) {

@@ -224,15 +224,21 @@ raft::LocalizedText TargetsInWords(const ScreenTargets& targets) {
     return raft::explain::JoinWithAnd(items);
 }
 
+// A panel that its view has drawn, or is drawing.
+struct Panel {
+    const PanelRequest& request;
+    const PanelReport& report;
+};
+
 // Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
 // last.
-std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigurePanel& panel) {
+std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const Panel& panel) {
     std::vector<const Anchor*> anchors;
     const auto find = [&](const auto& matches) {
         const auto anchor =
-            std::find_if(panel.anchors.rbegin(), panel.anchors.rend(),
+            std::find_if(panel.report.anchors.rbegin(), panel.report.anchors.rend(),
                          [&](const Anchor& candidate) { return matches(candidate.target); });
-        anchors.push_back(anchor == panel.anchors.rend() ? nullptr : &*anchor);
+        anchors.push_back(anchor == panel.report.anchors.rend() ? nullptr : &*anchor);
     };
     for (const raft::NodeId id : targets.servers)
         find([&](const auto& candidate) {
@@ -240,7 +246,7 @@ std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigureP
         });
     // A box can hold thousands of entries.
     std::map<std::pair<raft::NodeId, raft::Index>, const Anchor*> by_entry;
-    for (const Anchor& anchor : panel.anchors) {
+    for (const Anchor& anchor : panel.report.anchors) {
         const auto& entries = anchor.target.entries;
         if (!targets.entries.empty() && !entries.empty())
             by_entry[{entries[0].server, entries[0].index}] = &anchor;
@@ -257,7 +263,7 @@ std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigureP
 
 // Returns a rectangle for each server, message or range of consecutive entries in `targets`, or
 // none if the panel does not show them all.
-std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel) {
+std::vector<Rect> RectsOf(const ScreenTargets& targets, const Panel& panel) {
     std::vector<Rect> rects;
     ScreenTargets::EntryOf next_entry;
     for (const Anchor* anchor : AnchorsOf(targets, panel)) {
@@ -274,32 +280,32 @@ std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel
 }
 
 // The same for the targets of `annotation`, narrowed to its time range if it has one.
-std::vector<Rect> RectsOf(const Annotation& annotation, const FigurePanel& panel) {
+std::vector<Rect> RectsOf(const Annotation& annotation, const Panel& panel) {
     std::vector<Rect> rects = RectsOf(annotation.targets, panel);
     if (!annotation.time_range) return rects;
-    if (!panel.time_axis_rect) return {};
-    const raft::sim::Range times = panel.annotation_times.at(&annotation);
-    if (times.low < panel.start_time || times.high > panel.end_time) return {};
+    if (!panel.report.time_axis_rect) return {};
+    const raft::sim::Range times = panel.request.annotation_times.at(&annotation);
+    if (times.low < panel.report.time_axis_start || times.high > panel.request.end_time) return {};
     for (Rect& rect : rects) {
-        rect.min.x = panel.x_of_time(times.low);
-        rect.max.x = panel.x_of_time(times.high);
+        rect.min.x = panel.report.x_of_time(times.low);
+        rect.max.x = panel.report.x_of_time(times.high);
     }
     return rects;
 }
 
 // Like `RectsOf`, but merges rectangles as long as that encloses nothing else of their kind.
-std::vector<Rect> GroupsOf(const Annotation& annotation, const FigurePanel& panel) {
+std::vector<Rect> GroupsOf(const Annotation& annotation, const Panel& panel) {
     std::vector<Rect> groups = RectsOf(annotation, panel);
     const std::vector<const Anchor*> anchors = AnchorsOf(annotation.targets, panel);
     const std::set<const Anchor*> targets(anchors.begin(), anchors.end());
     std::vector<Rect> other_boxes;
-    for (const Anchor& other : panel.anchors) {
+    for (const Anchor& other : panel.report.anchors) {
         if (other.target.servers.empty() != annotation.targets.servers.empty() ||
             other.target.message_filter || targets.contains(&other))
             continue;
         other_boxes.push_back(other.box.Inset(1));
-        if (annotation.time_range && panel.time_axis_rect)
-            other_boxes.back().max.x = panel.time_axis_rect->max.x + 1;
+        if (annotation.time_range && panel.report.time_axis_rect)
+            other_boxes.back().max.x = panel.report.time_axis_rect->max.x + 1;
     }
     for (std::size_t a = 0; a < groups.size(); ++a) {
         for (std::size_t b = a + 1; b < groups.size(); ++b) {
@@ -443,24 +449,25 @@ bool IsSideBrace(const Annotation& annotation) {
            !annotation.time_range;
 }
 
-std::string AnnotationText(const Annotation& annotation, const FigurePanel& panel,
+std::string AnnotationText(const Annotation& annotation, const Panel& panel,
                            raft::Language language) {
-    const auto* const names = panel.settings != nullptr ? &panel.settings->server_names : nullptr;
+    const auto* const names =
+        panel.request.settings != nullptr ? &panel.request.settings->server_names : nullptr;
     return raft::explain::Translator(language, false, names).Say(annotation.text);
 }
 
 // Lays out the braces below entries and time ranges. One that would touch an earlier one goes
 // below it.
 std::vector<BraceBelow> LayOutBracesBelow(const UiContext& ui_context, Canvas& canvas,
-                                          const FigurePanel& panel, float width,
+                                          const Panel& panel, float width,
                                           raft::Language language) {
     std::vector<BraceBelow> braces;
-    for (const Annotation* annotation : panel.annotations) {
+    for (const Annotation* annotation : panel.request.annotations) {
         if (annotation->kind != Annotation::Kind::kBrace || IsSideBrace(*annotation)) continue;
         const std::string text = AnnotationText(*annotation, panel, language);
         for (const Rect& target_rect : RectsOf(*annotation, panel)) {
             float top = target_rect.max.y + 2;
-            for (const Rect& background : panel.background_rects) {
+            for (const Rect& background : panel.report.background_rects) {
                 // A brace goes below its row, but may lie on a band that spans several rows.
                 if (background.Overlaps(target_rect) &&
                     background.height() < 2 * target_rect.height())
@@ -585,7 +592,7 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
 class Annotator {
   public:
     Annotator(const UiContext& ui_context, DisplayList& display_list, float width,
-              const FigurePanel& panel, raft::Language language, Color fault_color,
+              const Panel& panel, raft::Language language, Color fault_color,
               std::span<const Rect> labels = {})
         : ui_context_(ui_context),
           theme_(ui_context.theme),
@@ -613,12 +620,12 @@ class Annotator {
             case Annotation::Kind::kNote:
                 // A leader line alone would not show the extent of a range.
                 if (target_rects.size() < annotation.targets.entries.size() ||
-                    (panel_.labels_in_place && !annotation.targets.entries.empty()) ||
+                    (panel_.report.labels_in_place && !annotation.targets.entries.empty()) ||
                     (annotation.time_range && target_rects.front().width() > 0))
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:
-                if (panel_.labels_in_place && JoinsDiscs(annotation) &&
+                if (panel_.report.labels_in_place && JoinsDiscs(annotation) &&
                     (!annotation.is_lost || annotation.targets == annotation.arrow_targets)) {
                     DrawLoops(annotation, text);  // The ring draws the rest with its other arrows.
                     return true;
@@ -641,14 +648,14 @@ class Annotator {
                 DrawGroup(annotation, text);
                 return true;
         }
-        if (panel_.labels_in_place && LabelInPlace(annotation, text)) return true;
+        if (panel_.report.labels_in_place && LabelInPlace(annotation, text)) return true;
         if (text.empty()) return true;
         const auto is_disc = [](const Anchor* anchor) { return IsDisc(*anchor); };
         notes_.push_back(
             {.text = text,
              .targets = target_rects,
              .width_max = kNoteWidthMax,
-             .is_on_rows = !panel_.time_axis_rect &&
+             .is_on_rows = !panel_.report.time_axis_rect &&
                            std::ranges::none_of(AnchorsOf(annotation.targets, panel_), is_disc)});
         return true;
     }
@@ -659,10 +666,11 @@ class Annotator {
             DrawBrace(display_list_, theme_, brace.brace.min,
                       {brace.brace.max.x, brace.brace.min.y}, {0, kBraceDepth});
             // Arrows may pass behind the text.
-            if (panel_.time_axis_rect) display_list_.FillRect(brace.text_box, 0, theme_.panel_fill);
+            if (panel_.report.time_axis_rect)
+                display_list_.FillRect(brace.text_box, 0, theme_.panel_fill);
             Write(brace.text, brace.text_box, Align::kCenter, theme_.alarm);
         }
-        for (const Annotation* annotation : panel_.annotations) {
+        for (const Annotation* annotation : panel_.request.annotations) {
             if (!IsSideBrace(*annotation)) continue;
             for (const Rect& group : GroupsOf(*annotation, panel_))
                 DrawSideBrace(group, AnnotationText(*annotation, panel_, language_));
@@ -675,12 +683,12 @@ class Annotator {
                                            std::min(width_, note.width_max * theme_.scale));
             std::vector<Rect> boxes = display_list_.bounding_boxes();
             std::erase_if(boxes, [&](const Rect& box) {
-                return std::ranges::count(panel_.background_rects, box) +
+                return std::ranges::count(panel_.report.background_rects, box) +
                            std::ranges::count(shaded_group_bounds_, box) >
                        0;
             });
             // A text may lie on a background, but not across its edge.
-            for (const Rect& background : panel_.background_rects) {
+            for (const Rect& background : panel_.report.background_rects) {
                 for (const float y : {background.min.y, background.max.y})
                     boxes.push_back({{background.min.x, y}, {background.max.x, y}});
             }
@@ -689,17 +697,19 @@ class Annotator {
             constexpr float kSpaceBelow = 36;
             const Rect drawn_bounds = display_list_.Bounds();
             const Rect corner_range =
-                panel_.bounds ? Rect{panel_.bounds->min, panel_.bounds->max - text.size}
-                              : Rect{{0, drawn_bounds.min.y},
-                                     {width_ - text.size.x, drawn_bounds.max.y + kSpaceBelow}};
+                panel_.report.bounds
+                    ? Rect{panel_.report.bounds->min, panel_.report.bounds->max - text.size}
+                    : Rect{{0, drawn_bounds.min.y},
+                           {width_ - text.size.x, drawn_bounds.max.y + kSpaceBelow}};
             // The window searches in every frame, so it tries fewer places.
-            const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
+            const float step =
+                panel_.report.bounds ? std::max(panel_.report.bounds->width() / 100, 4.0F) : 4;
             // A note beside a row that is not a target would seem to describe that row.
             const bool prefers_level = note.is_on_rows && SkipsRow(note.targets);
             const Rect note_box =
                 PlaceForNote(corner_range, boxes, step, text.size, note.targets, prefers_level);
             note_boxes_.push_back(note_box);
-            if (panel_.bounds)
+            if (panel_.report.bounds)
                 display_list_.FillRect(note_box.Inset(-kNoteClearance), theme_.corner_radius_small,
                                        theme_.panel_fill);
             const Color color = note.group_color.value_or(theme_.alarm);
@@ -731,7 +741,7 @@ class Annotator {
         std::vector<Rect> rows;
         std::vector levels{group.center().y};
         float left = group.max.x;
-        for (const Anchor& row : panel_.anchors) {
+        for (const Anchor& row : panel_.report.anchors) {
             // In the column of an index, a note on a server would be read as an entry.
             if (joins_rows && !row.target.servers.empty()) left = std::max(left, row.box.max.x);
             if (row.target.servers.empty() || !row.box.Overlaps({{0, group.min.y}, group.max}))
@@ -816,11 +826,12 @@ class Annotator {
     // Draws arrows between servers, and `text`, after their logs. Returns false for other arrows.
     bool DrawArrowsAfterRows(const Annotation& arrow, const std::string& text) {
         const auto is_entry = [](const Anchor& anchor) { return !anchor.target.entries.empty(); };
-        if (panel_.time_axis_rect || std::ranges::none_of(panel_.anchors, is_entry)) return false;
+        if (panel_.report.time_axis_rect || std::ranges::none_of(panel_.report.anchors, is_entry))
+            return false;
         std::vector<float> starts;
         std::vector<float> ends;
         float left = 0;
-        for (const Anchor& row : panel_.anchors) {
+        for (const Anchor& row : panel_.report.anchors) {
             if (row.target.servers.empty()) continue;
             if (IsDisc(row)) return false;
             left = std::max(left, row.box.max.x + kLogEndGap);
@@ -870,7 +881,7 @@ class Annotator {
         const Rect& row = anchors.front()->box;
         const Vec2 log_end{row.max.x + kLogEndGap, row.center().y};
         float left = log_end.x;
-        for (const Anchor& other : panel_.anchors) {
+        for (const Anchor& other : panel_.report.anchors) {
             if (!other.target.servers.empty()) left = std::max(left, other.box.max.x + kLogEndGap);
         }
         const Vec2 fork{left + parts.shaft_length, log_end.y};
@@ -879,7 +890,7 @@ class Annotator {
         const Rect text_box{text_corner, text_corner + parts.text.size};
         const Rect cards{{left + parts.size.x - parts.card_size.x, log_end.y - parts.size.y / 2},
                          {left + parts.size.x, log_end.y + parts.size.y / 2}};
-        if (IsDisc(*anchors.front()) || panel_.time_axis_rect ||
+        if (IsDisc(*anchors.front()) || panel_.report.time_axis_rect ||
             !IsBlank(display_list_, width_, cards) || !IsBlank(display_list_, width_, text_box)) {
             const std::string subject =
                 AnnotationText({.text = SubjectOf(arrow)}, panel_, language_);
@@ -906,11 +917,11 @@ class Annotator {
     // Labels the highest box of `annotation`, or each group of its servers, without a leader line.
     // Groups without room for a label get a note instead. Returns false if nothing was labeled.
     bool LabelInPlace(const Annotation& annotation, const std::string& text) {
-        const auto server = std::ranges::find_if(panel_.anchors, [&](const Anchor& anchor) {
+        const auto server = std::ranges::find_if(panel_.report.anchors, [&](const Anchor& anchor) {
             return !anchor.target.servers.empty() &&
                    IsLabelOf(annotation, anchor.target.servers[0]);
         });
-        if (server == panel_.anchors.end()) return false;
+        if (server == panel_.report.anchors.end()) return false;
         if (IsDisc(*server)) return true;  // See `NoteLinesOf`.
         std::vector<Rect> groups = GroupsOf(annotation, panel_);
         std::ranges::stable_sort(groups, std::greater(), &Rect::height);
@@ -990,7 +1001,7 @@ class Annotator {
         // Servers on the ring are discs, with a timer around them.
         for (Rect& rect : rects) {
             float margin = 1.8F;
-            for (const Anchor& anchor : panel_.anchors) {
+            for (const Anchor& anchor : panel_.report.anchors) {
                 if (IsDisc(anchor) && rect.Overlaps(anchor.box))
                     margin = std::max(margin, anchor.box.width() * (kTimerRadiusFactor - 1) * 0.7F);
             }
@@ -1012,7 +1023,7 @@ class Annotator {
         std::vector<Vec2> outline;
         std::vector<Rect> label_targets =
             ShadeDiscs(group.targets.servers, nesting_level, color, outline);
-        if (!panel_.names_groups_inside) outline.clear();
+        if (!panel_.request.names_groups_inside) outline.clear();
         if (!IsDisc(*AnchorsOf(group.targets, panel_).front())) {
             label_targets.clear();
             for (const Rect& rows : GroupsOf(group, panel_)) {
@@ -1039,7 +1050,7 @@ class Annotator {
         std::vector<Vec2> member_centers;
         std::vector<Obstacle> others;
         float outline_radius = 0;
-        for (const Anchor& anchor : panel_.anchors) {
+        for (const Anchor& anchor : panel_.report.anchors) {
             if (!IsDisc(anchor)) continue;
             const float radius = anchor.box.width() / 2;
             if (std::ranges::count(servers, anchor.target.servers[0]) > 0) {
@@ -1080,7 +1091,7 @@ class Annotator {
     // Returns the servers' discs, each once for every group that it is in.
     [[nodiscard]] std::vector<Obstacle> DiscsOfGroups() const {
         std::vector<Obstacle> discs;
-        for (const Annotation* annotation : panel_.annotations) {
+        for (const Annotation* annotation : panel_.request.annotations) {
             if (annotation->kind != Annotation::Kind::kGroup) continue;
             for (const Anchor* anchor : AnchorsOf(annotation->targets, panel_)) {
                 if (IsDisc(*anchor)) discs.push_back({anchor->box.center(), 0});
@@ -1118,7 +1129,7 @@ class Annotator {
     // Draws an arrow for the latest matching message in flight on each link.
     bool DrawMessages(const raft::sim::MessageFilter& filter, const std::string& text,
                       const raft::sim::Cluster& cluster) {
-        if (panel_.time_axis_rect) return false;  // A sequence diagram has its own arrows.
+        if (panel_.report.time_axis_rect) return false;  // A sequence diagram has its own arrows.
         std::map<std::pair<raft::NodeId, raft::NodeId>, const raft::sim::InFlightMessage*>
             latest_by_link;
         for (const raft::sim::InFlightMessage* in_flight_message : cluster.network().InFlight()) {
@@ -1135,7 +1146,7 @@ class Annotator {
             std::string label = raft::NameOf(raft::TypeOf(in_flight_message->message));
             if (cluster.Knows(Knowledge::kInternals)) {
                 for (const std::string& field :
-                     RpcFieldTexts(in_flight_message->message, *panel_.settings))
+                     RpcFieldTexts(in_flight_message->message, *panel_.request.settings))
                     label += "\n" + field;
             }
             notes_.push_back(
@@ -1154,7 +1165,7 @@ class Annotator {
         Vec2 begin{from.max.x, from.center().y};
         Vec2 end{to.max.x, to.center().y};
         float right = bounds.max.x;
-        for (const Anchor& anchor : panel_.anchors) {
+        for (const Anchor& anchor : panel_.report.anchors) {
             if (anchor.is_empty_slot || anchor.target.entries.empty()) continue;
             if (ends_are_rows && anchor.box.Overlaps({bounds.min, {1e6F, bounds.max.y}}))
                 right = std::max(right, anchor.box.max.x);
@@ -1177,7 +1188,7 @@ class Annotator {
         const Vec2 side_offset = Vec2{direction.y, -direction.x} * (joins_discs ? 0.1F : 0.25F);
         const auto covered_area = [&](float side) {
             float area = 0;
-            for (const Anchor& anchor : panel_.anchors) {
+            for (const Anchor& anchor : panel_.report.anchors) {
                 if (!anchor.is_empty_slot &&
                     anchor.box.Inset(-4).Contains(middle + side_offset * side))
                     area += anchor.box.width() * anchor.box.height();
@@ -1243,7 +1254,7 @@ class Annotator {
     const Theme& theme_;
     DisplayList& display_list_;
     const float width_;
-    const FigurePanel& panel_;
+    const Panel panel_;
     const raft::Language language_;
     const Color fault_color_;  // `theme_.alarm`, the color of all marks, need not be red.
     const std::span<const Rect> labels_;  // The ring's labels; empty in a figure.
@@ -1271,8 +1282,8 @@ raft::LocalizedText SubjectOf(const Annotation& annotation) {
 
 std::vector<Rect> AreasOfBracesBelow(const PictureView& view, Canvas& canvas, float width) {
     std::vector<Rect> areas;
-    for (const BraceBelow& brace :
-         LayOutBracesBelow(view, canvas, *view.report, width, view.translator.language()))
+    for (const BraceBelow& brace : LayOutBracesBelow(view, canvas, {*view.request, *view.report},
+                                                     width, view.translator.language()))
         areas.push_back(Union(brace.brace, brace.text_box));
     return areas;
 }
@@ -1280,10 +1291,10 @@ std::vector<Rect> AreasOfBracesBelow(const PictureView& view, Canvas& canvas, fl
 float WidthOfSideBraces(const PictureView& view, Canvas& canvas) {
     std::map<raft::NodeId, float> widths;  // Braces that share a server stand side by side.
     float max_width = 0;
-    for (const Annotation* annotation : view.report->annotations) {
+    for (const Annotation* annotation : view.request->annotations) {
         if (!IsSideBrace(*annotation) && annotation->kind != Annotation::Kind::kGroup) continue;
         const std::string text =
-            AnnotationText(*annotation, *view.report, view.translator.language());
+            AnnotationText(*annotation, {*view.request, *view.report}, view.translator.language());
         const float brace_size = kBraceDepth + view.theme.spacing.medium +
                                  WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
         for (const raft::NodeId id : annotation->targets.servers)
@@ -1294,9 +1305,9 @@ float WidthOfSideBraces(const PictureView& view, Canvas& canvas) {
 
 float WidthOfRowLabel(const PictureView& view, Canvas& canvas, raft::NodeId server) {
     float width = 0;
-    for (const Annotation* annotation : view.report->annotations) {
+    for (const Annotation* annotation : view.request->annotations) {
         const std::string text =
-            AnnotationText(*annotation, *view.report, view.translator.language());
+            AnnotationText(*annotation, {*view.request, *view.report}, view.translator.language());
         if (annotation->has_clients()) {
             width = std::max(
                 width, kRowLabelGap + MeasureClientArrow(view, canvas, *annotation, text).size.x);
@@ -1324,10 +1335,10 @@ float WidthOfRowLabel(const PictureView& view, Canvas& canvas, raft::NodeId serv
 std::vector<std::string> NoteLinesOf(const PictureView& view, raft::NodeId server) {
     constexpr float kWidthMax = 68;
     std::vector<std::string> lines;
-    for (const Annotation* annotation : view.report->annotations) {
+    for (const Annotation* annotation : view.request->annotations) {
         if (!IsLabelOf(*annotation, server) || !annotation->targets.entries.empty()) continue;
         const std::string text =
-            AnnotationText(*annotation, *view.report, view.translator.language());
+            AnnotationText(*annotation, {*view.request, *view.report}, view.translator.language());
         const NoteText note = WrapNote(view, *view.export_canvas, text, kWidthMax);
         lines.insert(lines.end(), note.lines.begin(), note.lines.end());
     }
@@ -1335,18 +1346,19 @@ std::vector<std::string> NoteLinesOf(const PictureView& view, raft::NodeId serve
 }
 
 std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList& display_list,
-                                        float width, const FigurePanel& panel,
+                                        float width, const PanelRequest& request,
+                                        const PanelReport& report,
                                         const raft::sim::Cluster& cluster, raft::Language language,
                                         Color color) {
     Theme theme = ui_context.theme;
     theme.alarm = color;
     const UiContext inked_context{theme, ui_context.fonts};
-    Annotator annotator(inked_context, display_list, width, panel, language,
+    Annotator annotator(inked_context, display_list, width, {request, report}, language,
                         ui_context.theme.alarm);
     std::vector<const Annotation*> omitted_annotations;
-    std::vector<const Annotation*> ordered = panel.annotations;
+    std::vector<const Annotation*> ordered = request.annotations;
     // A label can avoid an arrow, but an arrow cannot avoid a label.
-    if (panel.labels_in_place)
+    if (report.labels_in_place)
         std::stable_partition(ordered.begin(), ordered.end(), [](const Annotation* one) {
             return one->kind == Annotation::Kind::kArrow;
         });
@@ -1363,19 +1375,22 @@ void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& 
     if (view.subject.annotations.empty()) return draw();
     ImguiCanvas measuring_canvas(*ImGui::GetWindowDrawList(), view.fonts);
     DisplayList display_list(measuring_canvas);
-    FigurePanel panel{.settings = &SettingsOf(view)};
+    PanelRequest request{.settings = &SettingsOf(view)};
+    PanelReport report;
     Canvas* const outer_canvas = std::exchange(view.recording_canvas, &display_list);
-    FigurePanel* const outer_report = std::exchange(view.report, &panel);
+    const PanelRequest* const outer_request = std::exchange(view.request, &request);
+    PanelReport* const outer_report = std::exchange(view.report, &report);
     draw();
     view.recording_canvas = outer_canvas;
+    view.request = outer_request;
     view.report = outer_report;
     CopyToRecording(view, display_list);
-    if (!panel.bounds) return;
+    if (!report.bounds) return;
     display_list.ForgetShapes();
     // Whatever is much larger than a server or an entry is a background, unless it is a label.
     const std::vector<Rect>& labels = view.ViewState<PictureBoxes>().labels;
     float largest_anchor_area = 0;
-    for (const Anchor& anchor : panel.anchors)
+    for (const Anchor& anchor : report.anchors)
         largest_anchor_area =
             std::max(largest_anchor_area, anchor.box.width() * anchor.box.height());
     for (const Rect& box : display_list.bounding_boxes()) {
@@ -1384,7 +1399,7 @@ void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& 
         };
         if (box.width() * box.height() > 2 * largest_anchor_area &&
             std::ranges::none_of(labels, is_around))
-            panel.background_rects.push_back(box);
+            report.background_rects.push_back(box);
     }
     // The window's rows leave no room for braces.
     std::vector<Annotation> annotations;
@@ -1392,7 +1407,7 @@ void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& 
         Annotation& copy = annotations.emplace_back(*annotation);
         if (copy.kind == Annotation::Kind::kBrace) copy.kind = Annotation::Kind::kBox;
     }
-    for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
+    for (const Annotation& annotation : annotations) request.annotations.push_back(&annotation);
     const PictureStyle& style = view.style;
     theme.font_size.tiny =
         style.has_small_annotations ? theme.font_size.small : theme.font_size.large;
@@ -1404,7 +1419,7 @@ void DrawAnnotated(PictureView& view, Theme theme, const std::function<void()>& 
     theme.alarm = theme.accent;  // The color of the pointer. Red would be read as a fault.
     // A target that is scrolled out of view or in a closed panel is no error here.
     const UiContext ui_context{theme, view.fonts};
-    Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel,
+    Annotator annotator(ui_context, display_list, report.bounds->max.x, {request, report},
                         view.translator.language(), view.theme.alarm, labels);
     for (const Annotation& annotation : annotations) annotator.DrawShapes(annotation, view.cluster);
     annotator.DrawNotes();

@@ -70,12 +70,13 @@ struct FigureSettings {
 // REQUIRES: `view.report` is set.
 [[nodiscard]] std::vector<std::string> NoteLinesOf(const PictureView& view, raft::NodeId server);
 
-// Adds `panel.annotations`, in `color`, to `display_list`, which holds one panel of `cluster` that
-// is `width` wide. Texts go where they cover nothing. Returns the annotations that were left out
-// because the panel does not show one of their targets.
+// Adds `request.annotations`, in `color`, to `display_list`, which holds one panel of `cluster`
+// that is `width` wide. Texts go where they cover nothing. Returns the annotations that were left
+// out because the panel does not show one of their targets.
 [[nodiscard]] std::vector<const raft::sim::Annotation*> Annotate(
-    const UiContext& ui_context, DisplayList& display_list, float width, const FigurePanel& panel,
-    const raft::sim::Cluster& cluster, raft::Language language, Color color);
+    const UiContext& ui_context, DisplayList& display_list, float width,
+    const PanelRequest& request, const PanelReport& report, const raft::sim::Cluster& cluster,
+    raft::Language language, Color color);
 
 // Calls `draw`, and draws the annotations over what it has drawn with `view` into the current
 // window. `theme` is that of the picture, which large text may have made smaller than `view.theme`.

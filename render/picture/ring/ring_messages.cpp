@@ -806,7 +806,7 @@ NamedArrows NamedArrowsOf(const PictureView& view, const RingScene& scene) {
             view.AnchorAt(group.box, symbol.type, message->from, message->to);
         }
     }
-    for (const raft::sim::Annotation* arrow : view.report->annotations) {
+    for (const raft::sim::Annotation* arrow : view.request->annotations) {
         if (arrow->is_lost) continue;  // `Annotate` draws it.
         for (const raft::NodeId from : arrow->targets.servers) {
             for (const raft::NodeId to : arrow->arrow_targets.servers) {

@@ -207,7 +207,7 @@ class Diagram {
         pitch_ = pitch > 0 ? pitch : Clamp(room, 1.0F, kScreenPitchMax * theme_.scale);
         axis_y_ = lanes_area_.min.y + pitch_ * (count - 1) + 2 * margin_;
         // A brace below the last lane needs more.
-        if (pitch > 0 && !view.report->annotations.empty()) axis_y_ += theme_.spacing.medium;
+        if (pitch > 0 && !view.request->annotations.empty()) axis_y_ += theme_.spacing.medium;
     }
 
     // Returns the number of arrows whose label found no space.
@@ -222,7 +222,7 @@ class Diagram {
         const std::optional<TimeRange>& fixed_range = view_.style.time_range;
         if (fixed_range) {
             view_.report->time_axis_rect = lanes_area_;
-            view_.report->start_time = scene_.axis.start();
+            view_.report->time_axis_start = scene_.axis.start();
             view_.report->x_of_time = [axis = scene_.axis](Micros at) { return axis.X(at); };
             for (const Rect& brace : AreasOfBracesBelow(view_, canvas_, area_.width()))
                 occupied_rects_.push_back(brace);
@@ -968,10 +968,10 @@ void DrawDiagramFigure(const PictureView& view, Canvas& canvas, const Rect& area
     constexpr float kPitchMax = 170;
     constexpr float kPitchStep = 18;
     constexpr float kLanesHeightMax = 340;
-    FigurePanel& panel = *view.report;
-    if (!panel.fit_error.empty()) return;
+    PanelReport& report = *view.report;
+    if (!report.fit_error.empty()) return;
     const FigureSettings& settings = SettingsOf(view);
-    const bool wants_fields = (panel.lists_fields || settings.has_explicit_fields) &&
+    const bool wants_fields = (view.request->lists_fields || settings.has_explicit_fields) &&
                               !settings.message_fields.empty() &&
                               view.cluster.Knows(Knowledge::kInternals);
     std::set<std::string> distinct_messages;
@@ -984,11 +984,11 @@ void DrawDiagramFigure(const PictureView& view, Canvas& canvas, const Rect& area
     const float pitch_max =
         Clamp(kLanesHeightMax / std::max(lane_gap_count, 1.0F), kFigurePitch, kPitchMax);
     const auto draw = [&](Canvas& target_canvas, ArrowLabels labels, float pitch) {
-        panel.anchors.clear();
-        panel.omitted_label_count = 0;
+        report.anchors.clear();
+        report.omitted_label_count = 0;
         const std::size_t unlabeled_count =
             Diagram(view, target_canvas, area, scene, pitch).Draw(labels);
-        panel.omitted_label_count +=
+        report.omitted_label_count +=
             wants_fields && !shows_fields ? scene.arrows.size() : unlabeled_count;
         return unlabeled_count;
     };

@@ -271,7 +271,7 @@ class IntervalChooser {
         }
         if (!view_.style.time_range) return;
         for (const raft::sim::Footnote& footnote : SettingsOf(view_).footnotes) Add(footnote.at);
-        for (const auto& [annotation, times] : view_.report->annotation_times) {
+        for (const auto& [annotation, times] : view_.request->annotation_times) {
             Add(times.low);
             Add(times.high);
         }

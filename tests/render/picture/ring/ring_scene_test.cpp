@@ -173,12 +173,14 @@ std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
 void CheckLogs(View view, Canvas& metrics, const Rect& area,
                const raft::sim::Cluster* earlier_cluster) {
     const FigureSettings settings;
-    FigurePanel panel{.has_logs = true,
-                      .tally_place = TallyPlace::kLogs,
-                      .earlier_cluster = earlier_cluster,
-                      .settings = &settings};
+    PanelReport report;
+    const PanelRequest request{.has_logs = true,
+                               .tally_place = TallyPlace::kLogs,
+                               .earlier_cluster = earlier_cluster,
+                               .settings = &settings};
     if (earlier_cluster != nullptr) {
-        view.report = view.figure_panel = &panel;
+        view.request = view.figure_panel = &request;
+        view.report = &report;
         view.UpdatePicture();
     }
     LogMotion still;
@@ -262,12 +264,14 @@ void CheckDiagram(HeadlessScreen& screen, const Medium& medium, const Rect& area
     ImguiCanvas metrics(*ImGui::GetBackgroundDrawList(), screen.fonts);
     screen.Draw([&](const View& window) {
         RecordingCanvas paper(&metrics);
-        FigurePanel panel;
+        const PanelRequest request;
+        PanelReport report;
         View view = window;
         view.export_canvas = &paper;
         Rect bounds = area;
         if (medium.figure_area) {
-            view.report = &panel;
+            view.request = &request;
+            view.report = &report;
             view.style.time_range = {0, view.cluster.now()};
             bounds.max.y = medium.window.y;  // A figure grows with its lanes.
         }

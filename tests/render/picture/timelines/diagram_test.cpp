@@ -25,8 +25,10 @@ DiagramScene SceneOf(HeadlessScreen& screen, float width = 440) {
 DiagramScene FigureSceneOf(HeadlessScreen& screen, TimeRange range) {
     DiagramScene scene;
     screen.Draw([&](View view) {
-        FigurePanel panel;
-        view.report = &panel;
+        const PanelRequest request;
+        PanelReport report;
+        view.request = &request;
+        view.report = &report;
         view.style.time_range = range;
         scene = DiagramSceneOf(view, 0, 500);
     });
