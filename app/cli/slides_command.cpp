@@ -10,7 +10,7 @@
 #include "app/cli/subcommands.h"
 #include "app/core/workspace/open_script.h"
 #include "app/export/figures/figure_files.h"
-#include "app/export/figures/slide_files.h"
+#include "app/export/slides/slide_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "render/state/view_kinds.h"

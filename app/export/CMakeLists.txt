@@ -8,10 +8,17 @@ target_sources(app PRIVATE
     figures/panel_drawer.cpp
     figures/printed_figure.cpp
     figures/shot.cpp
-    figures/slides.cpp
     images/headless_imgui.cpp
     images/maker_mark.cpp
-    slides/slide_pictures.cpp)
+    slides/deck.cpp
+    slides/picture_composer.cpp
+    slides/slide_pictures.cpp
+    slides/slide_section.cpp
+    slides/slide_show.cpp
+    slides/slide_steps.cpp
+    slides/slide_text.cpp
+    slides/slide_views.cpp
+    slides/slide_wording.cpp)
 raftarium_hot_sources(app images/rasterizer.cpp)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.
@@ -20,10 +27,10 @@ else()
     target_sources(app PRIVATE
         figures/figure_files.cpp
         figures/output_files.cpp
-        figures/slide_files.cpp
         figures/zip_archive.cpp
         images/cairo_canvas.cpp
         images/offscreen.cpp
+        slides/slide_files.cpp
         video/event_player.cpp
         video/ffmpeg_encoder.cpp
         video/video.cpp

@@ -77,9 +77,9 @@ def language_name():
 
 
 def chinese():
-    """Returns the Chinese catalog without the messages that only the desktop program uses."""
+    """Returns the Chinese catalog without the messages of the folders that only the desktop uses."""
     patterns = ("raft/**/*", "render/**/*", "app/core/**/*", "app/shell/*", "app/web/*",
-                "app/os/files.*", "app/export/figures/figure.*", "app/export/figures/slides.*")
+                "app/os/files.*", "app/export/figures/*", "app/export/slides/*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",

@@ -13,7 +13,7 @@
 #include "app/core/storage/export_paths.h"
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure.h"
-#include "app/export/figures/slides.h"
+#include "app/export/slides/slide_show.h"
 #include "app/os/files.h"
 #include "render/screen/screen.h"
 

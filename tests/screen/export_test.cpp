@@ -15,7 +15,7 @@
 #include "app/export/figures/export_setup.h"
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/output_files.h"
-#include "app/export/figures/slides.h"
+#include "app/export/slides/deck.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "render/state/html_state.h"

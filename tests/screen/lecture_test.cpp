@@ -8,9 +8,10 @@
 #include <vector>
 
 #include "app/core/scripts/scenarios.h"
-#include "app/export/figures/slides.h"
 #include "app/export/images/headless_imgui.h"
 #include "app/export/images/offscreen.h"
+#include "app/export/slides/deck.h"
+#include "app/export/slides/slide_show.h"
 #include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"

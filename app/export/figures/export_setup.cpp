@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "app/core/runs/export_script.h"
-#include "app/export/figures/slides.h"
+#include "app/export/slides/deck.h"
 #include "render/state/layout.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/theme.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/export/figures/output_files.h"
-#include "app/export/figures/slides.h"
+#include "app/export/slides/deck.h"
 #include "app/os/subprocess.h"
 #include "raft/base/job.h"
 

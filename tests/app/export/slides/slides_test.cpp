@@ -1,6 +1,6 @@
 // Tests slides: their steps, captions and notes, that their layout does not move, and that several
 // files are written together or not at all.
-#include "app/export/figures/slides.h"
+#include "app/export/slides/deck.h"
 
 #include <doctest/doctest.h>
 
@@ -17,7 +17,7 @@
 
 #include "app/core/workspace/open_script.h"
 #include "app/export/figures/figure_files.h"
-#include "app/export/figures/slide_files.h"
+#include "app/export/slides/slide_files.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "raft/explain/summary/summary.h"

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -66,14 +65,6 @@ struct Deck {
 
 // Draws the first four slides in a grid, for the export dialog.
 [[nodiscard]] Figure DrawDeckOverview(const Deck& deck);
-
-// These implement `Platform::slide_picture` and `Platform::slide_at`. They lay a slide out when it
-// is first asked for, by replaying the script up to it, and keep the result in `ui`.
-[[nodiscard]] std::shared_ptr<const views::SlidePicture> PresentedPicture(core::Run& run,
-                                                                          views::UiState& ui);
-[[nodiscard]] std::shared_ptr<const views::SlideContent> PresentedSlide(core::Run& run,
-                                                                        views::UiState& ui,
-                                                                        std::size_t number);
 
 // Removes the texts that invite the reader to experiment, which make no sense in an export.
 void RemoveInvitations(core::LoadedScript& script);

@@ -1,7 +1,7 @@
 // Writes the Markdown and the layouts from which pandoc makes a PowerPoint file. The layouts put
 // the title, the figure and the caption where the PDF has them.
 
-#include "app/export/figures/slide_files.h"
+#include "app/export/slides/slide_files.h"
 
 #include <algorithm>
 #include <cmath>

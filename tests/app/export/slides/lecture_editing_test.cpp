@@ -12,8 +12,8 @@
 
 #include "app/core/scripts/one_language.h"
 #include "app/core/workspace/open_script.h"
-#include "app/export/figures/slide_files.h"
-#include "app/export/figures/slides.h"
+#include "app/export/slides/deck.h"
+#include "app/export/slides/slide_files.h"
 #include "app/os/files.h"
 #include "raft/base/random.h"
 #include "raft/sim/script/server_names.h"
