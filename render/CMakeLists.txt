@@ -75,7 +75,8 @@ raftarium_library(render_views
     course/timeout_tradeoff.cpp
     dialogs/branches_dialog.cpp
     dialogs/evidence_dialog.cpp
-    dialogs/export_dialog.cpp
+    dialogs/export/export_dialog.cpp
+    dialogs/export/export_moments.cpp
     dialogs/file_dialogs.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
