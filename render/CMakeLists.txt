@@ -75,8 +75,12 @@ raftarium_library(render_views
     course/timeout_tradeoff.cpp
     dialogs/branches_dialog.cpp
     dialogs/evidence_dialog.cpp
+    dialogs/export/clip_export.cpp
     dialogs/export/export_dialog.cpp
+    dialogs/export/export_kind.cpp
     dialogs/export/export_moments.cpp
+    dialogs/export/figure_export.cpp
+    dialogs/export/slides_export.cpp
     dialogs/file_dialogs.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
