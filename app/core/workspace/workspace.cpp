@@ -183,9 +183,9 @@ const JobQueue* Workspace::pending_jobs() const {
     return run().jobs().done() ? nullptr : &run().jobs();
 }
 
-void Workspace::Advance(raft::sim::Micros elapsed) {
+void Workspace::Advance(raft::sim::Micros elapsed, const raft::ShouldYield& deadline) {
     KeepNewActions();
-    if (pending_jobs() != nullptr || !deferred_intents_.empty()) return StepJobs(FrameDeadline());
+    if (pending_jobs() != nullptr || !deferred_intents_.empty()) return StepJobs(deadline);
     run().Advance(elapsed);
 }
 

@@ -121,9 +121,9 @@ class Workspace {
     // Executes one command in `run()`, immediately and on any page. If it is rejected, returns the
     // reason and shows it as the notice. References to `run()` stay valid.
     raft::sim::Status Do(const raft::sim::Command& command);
-    // Steps the pending jobs or, if there are none, plays for `elapsed` microseconds of wall-clock
-    // time. REQUIRES: elapsed >= 0.
-    void Advance(raft::sim::Micros elapsed);
+    // Steps the pending jobs until `deadline` or, if there are none, plays for `elapsed`
+    // microseconds of wall-clock time. REQUIRES: elapsed >= 0.
+    void Advance(raft::sim::Micros elapsed, const raft::ShouldYield& deadline = FrameDeadline());
     // The jobs of the run that is being loaded, or else of `run()`. Null if there are none.
     [[nodiscard]] const JobQueue* pending_jobs() const;
     // Completes all pending work synchronously; for callers without a window.

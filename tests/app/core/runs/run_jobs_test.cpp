@@ -1,7 +1,7 @@
 // Tests incremental jobs: they run in time slices, report progress and can be cancelled.
 //
-// Cancelling must leave the run unchanged. Slices have zero length, so each `Advance` does the
-// minimum of work.
+// Cancelling must leave the run unchanged. The deadline of a frame has always passed, so the
+// number of frames does not depend on the machine.
 #include "app/core/workspace/workspace.h"
 
 #include <fstream>
@@ -23,11 +23,15 @@ void Type(core::Workspace& workspace, const std::string& text) {
     workspace.Apply(views::RunCommandText{text});
 }
 
+void AdvanceOneSlice(core::Workspace& workspace) {
+    workspace.Advance(16'000, [] { return true; });
+}
+
 // Returns how many pictures came meanwhile.
 int LookOn(core::Workspace& workspace) {
     int pictures = 0;
     while (workspace.pending_jobs() != nullptr && pictures < 100'000) {
-        workspace.Advance(16'000);
+        AdvanceOneSlice(workspace);
         pictures += 1;
     }
     return pictures;
@@ -41,7 +45,7 @@ void CheckWork(core::Workspace& workspace, Begin begin) {
     const std::string text = core::SavedRunText(workspace.run(), core::SavedPosition::kCursor);
     begin();
     REQUIRE(workspace.pending_jobs() != nullptr);
-    workspace.Advance(16'000);
+    AdvanceOneSlice(workspace);
     REQUIRE(workspace.pending_jobs() != nullptr);
     workspace.Apply(views::CancelJob{});
     CHECK(workspace.pending_jobs() == nullptr);
@@ -90,12 +94,7 @@ TEST_CASE("run: a long run is lived again while one looks on, or not at all when
     CHECK(StateOf(workspace.run().cluster()) == before);
 
     workspace.Apply(resume);
-    int pictures = 0;
-    while (workspace.pending_jobs() != nullptr && pictures < 100'000) {
-        workspace.Advance(16'000);
-        pictures += 1;
-    }
-    CHECK(pictures > 1);
+    CHECK(LookOn(workspace) > 1);
     CHECK(workspace.run().document().id() != session_id);
     CHECK(workspace.run().document().was_resumed());
     CHECK(workspace.run().cluster().now() == 120 * raft::sim::kSecond);
@@ -132,9 +131,9 @@ TEST_CASE("run: waiting in vain for long leaves all as it was, and says why") {
 TEST_CASE("run: a link to far away is followed while one looks on") {
     core::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
     views::UiState ui;
-    const std::string far = "#&do=seed+2;cluster+5;load+1000/s;20s";
+    const std::string far = "#&do=seed+2;cluster+5;load+1000/s;5s";
     CheckWork(workspace, [&] { CHECK(core::OpenLink(workspace, ui, far).ok()); });
-    CHECK(workspace.run().cluster().now() == 20 * raft::sim::kSecond);
+    CHECK(workspace.run().cluster().now() == 5 * raft::sim::kSecond);
     const auto link = core::ParseLink(far);
     const auto there =
         core::WorkspaceAt(link.value(), std::move(core::ScriptOf(link.value()).value()));
@@ -145,7 +144,7 @@ TEST_CASE("run: a link to far away is followed while one looks on") {
 TEST_CASE("run: a text that comes late is prepared while one looks on") {
     const TempDir folder;
     const std::string path = folder.At("late.raft");
-    for (const char* const way : {"run 20s\n", "goto 20s\n"}) {
+    for (const char* const way : {"run 5s\n", "goto 5s\n"}) {
         INFO(way);
         std::ofstream(path) << kHeavy << way << "say \"At last.\"\n"
                             << way << "say \"Once more.\"\n";
@@ -163,7 +162,7 @@ TEST_CASE("run: a text that comes late is prepared while one looks on") {
             workspace.Apply(views::PageRequest{});
             CHECK(LookOn(workspace) > 1);
             CHECK(workspace.run().narration().text.english() == "Once more.");
-            CHECK(workspace.run().cluster().now() == 40 * raft::sim::kSecond);
+            CHECK(workspace.run().cluster().now() == 10 * raft::sim::kSecond);
         }
     }
 }
