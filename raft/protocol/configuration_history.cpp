@@ -32,6 +32,7 @@ void ConfigurationHistory::Load(const Snapshot* snapshot, const Log& log) {
     } else {
         configurations_.push_back({0, initial_});
     }
+    if (!log.may_have_configurations()) return;
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);
         if (entry.configuration() != nullptr) Append(index, entry);

@@ -64,6 +64,7 @@ void Log::Append(Entry entry) {
     }
     Block& block = *BlockAt(slot);
     last_ = {entry.term, index};
+    may_have_configurations_ |= entry.configuration() != nullptr;
     block.entries[offset] = std::move(entry);
     block.used_slots = offset + 1;
 }

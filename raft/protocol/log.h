@@ -31,6 +31,8 @@ class Log {
     // The last entry, or base() if the log is empty.
     [[nodiscard]] EntryId last() const { return last_; }
     [[nodiscard]] bool empty() const { return last_.index == base_.index; }
+    // False if no entry has ever held a configuration, which saves a search for one.
+    [[nodiscard]] bool may_have_configurations() const { return may_have_configurations_; }
 
     // Returns the term at `index`, or nullopt outside [base().index, last_index()].
     [[nodiscard]] std::optional<Term> TermAt(Index index) const {
@@ -96,6 +98,7 @@ class Log {
     // log.
     Index first_slot_index_ = 1;
     std::vector<std::shared_ptr<Segment>> segments_{};
+    bool may_have_configurations_ = false;
 };
 
 }  // namespace raft
