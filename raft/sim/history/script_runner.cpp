@@ -434,6 +434,15 @@ void ScriptRunner::SaveState(const History& history) {
     track.saved_states.push_back({position, track.state});
 }
 
+void ScriptRunner::Extend(const History& history, Script longer) {
+    const auto script = std::make_shared<const Script>(std::move(longer));
+    for (BranchId branch = 0; branch < branch_states_.size(); ++branch) {
+        branch_states_[branch].state.script = script;
+        for (SavedState& saved : branch_states_[branch].saved_states) saved.state.script = script;
+        if (branch != history.branch()) Abandon(branch);
+    }
+}
+
 void ScriptRunner::Jump(const History& history, std::size_t line_index) {
     Follow(history, std::nullopt);
     State& state = CurrentBranchState(history).state;
@@ -489,29 +498,40 @@ std::span<const Script::Line> ScriptRunner::RemainingLines(const History& histor
 
 // ---- Checking scripts and scenes ----
 
-std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_max) {
-    History history;
-    ScriptRunner runner(script);
+static std::optional<ScriptProblem> RunToEnd(ScriptRunner& runner, History& history,
+                                             EventId events_max) {
     auto stop = ScriptRunner::Stop::kReachedLimit;
     while (stop != ScriptRunner::Stop::kFinished && stop != ScriptRunner::Stop::kProblem) {
+        if (events_max > 0 && history.total_work() > events_max) break;
         stop = runner.RunSlice(history);
         history.ClearEvents();
-        if (events_max > 0 && history.total_work() > events_max) break;
     }
     return runner.TakeProblem();
 }
 
+std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_max) {
+    History history;
+    ScriptRunner runner(script);
+    return RunToEnd(runner, history, events_max);
+}
+
 std::optional<ScriptProblem> CheckScenes(const Script& script, EventId events_max) {
-    for (std::size_t i = 0; i < script.lines.size(); ++i) {
-        const auto* choice = script.lines[i].command.As<Choice>();
+    // One run stops at each choice, and the scenes play on copies of it.
+    History history;
+    ScriptRunner runner(Script{});
+    for (auto line = script.lines.begin(); line != script.lines.end(); ++line) {
+        const auto* choice = line->command.As<Choice>();
         if (choice == nullptr || choice->scene_name.empty()) continue;
-        const auto scene = std::find_if(
-            script.scenes.begin(), script.scenes.end(),
-            [&](const auto& candidate) { return candidate.name == choice->scene_name; });
-        Script combined{
-            .lines = {script.lines.begin(), script.lines.begin() + static_cast<long>(i)}};
-        combined.lines.insert(combined.lines.end(), scene->lines.begin(), scene->lines.end());
-        if (auto problem = CheckScript(combined, events_max)) return problem;
+        Script played{.lines = {script.lines.begin(), line}};
+        runner.Extend(history, played);
+        if (auto problem = RunToEnd(runner, history, events_max)) return problem;
+        const auto scene =
+            std::ranges::find(script.scenes, choice->scene_name, &Script::NamedScene::name);
+        played.lines.insert(played.lines.end(), scene->lines.begin(), scene->lines.end());
+        History scene_history = history;
+        ScriptRunner scene_runner = runner;
+        scene_runner.Extend(history, std::move(played));
+        if (auto problem = RunToEnd(scene_runner, scene_history, events_max)) return problem;
     }
     return std::nullopt;
 }

@@ -86,6 +86,9 @@ class ScriptRunner {
     // Skips the rest of the script on `branch`.
     void Abandon(BranchId branch);
 
+    // Replaces the script by one that has more lines at its end, as if it had always had them.
+    // REQUIRES: only the script has acted on `history`.
+    void Extend(const History& history, Script longer);
     // Continues the script at the cursor with the 0-based line `line_index`.
     void Jump(const History& history, std::size_t line_index);
 
