@@ -31,18 +31,23 @@ Document::Document(raft::sim::HistoryLimits limits, std::shared_ptr<const Copied
 
 void Document::Reset(LoadedScript script, bool same_id) {
     if (!same_id) id_ = NextDocumentId();
-    script_ = std::move(script);
+    script_ = std::make_shared<LoadedScript>(std::move(script));
     change_count_ = 0;
     history_ = raft::sim::History(copied_ ? copied_->cluster : raft::sim::Cluster(), limits_);
     copied_start_ = copied_ ? start() : nullptr;
-    runner_ = raft::sim::ScriptRunner(script_.script);
+    runner_ = raft::sim::ScriptRunner(script_->script);
     judge_.reset();
-    if (script_.challenge != nullptr) judge_.emplace(script_.challenge);
+    if (script_->challenge != nullptr) judge_.emplace(script_->challenge);
     ClearEventsAndUndo();
     modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
     last_command_.clear();
+}
+
+void Document::ExtendScript(LoadedScript longer) {
+    script_ = std::make_shared<LoadedScript>(std::move(longer));
+    runner_.Extend(history_, script_->script);
 }
 
 void Document::BeginReplay(raft::sim::Script saved_run) {
@@ -349,7 +354,8 @@ void Document::ReleaseScriptTimers(bool after_action) {
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
     copied_.reset();
-    script_ = NewClusterScript({raft::sim::SetSeed{cluster().seed()}, command}, script_.kind);
+    script_ = std::make_shared<LoadedScript>(
+        NewClusterScript({raft::sim::SetSeed{cluster().seed()}, command}, script_->kind));
     runner_ = raft::sim::ScriptRunner();
     script_problem_.reset();
     ClearEventsAndUndo();
@@ -389,7 +395,7 @@ void Document::ReportFileError(raft::LocalizedText sentence) {
 }
 
 std::string Document::SuggestedPath(const std::string& extension) const {
-    return UnusedPath(script_.title.english(), ExportFolder(), extension);
+    return UnusedPath(script_->title.english(), ExportFolder(), extension);
 }
 
 }  // namespace app::core

@@ -40,6 +40,9 @@ class Document {
     // Replaces the run by that of `script`, without executing a line. Keeps the playback state, and
     // the id if `same_id` is set.
     void Reset(LoadedScript script, bool same_id = false);
+    // Replaces the script by one that has more lines at its end. REQUIRES: it is not narrated,
+    // and the user has not acted.
+    void ExtendScript(LoadedScript longer);
     // Discards the history, so that `ReplaySlice` builds that of `saved_run`. Keeps `script()`.
     void BeginReplay(raft::sim::Script saved_run);
     // Returns a paused copy with a new id, in which the user has not yet acted.
@@ -168,7 +171,7 @@ class Document {
     [[nodiscard]] raft::sim::History& history() { return history_; }
     [[nodiscard]] const raft::sim::History& history() const { return history_; }
     [[nodiscard]] const raft::sim::HistoryLimits& limits() const { return limits_; }
-    [[nodiscard]] const LoadedScript& script() const { return script_; }
+    [[nodiscard]] const LoadedScript& script() const { return *script_; }
     [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
     // Set if the script has a challenge.
@@ -268,7 +271,7 @@ class Document {
     std::shared_ptr<const CopiedCluster> copied_;
     Start copied_start_{};
     std::size_t id_ = 0;
-    LoadedScript script_{};
+    std::shared_ptr<const LoadedScript> script_ = std::make_shared<LoadedScript>();
     raft::sim::History history_{};
     raft::sim::ScriptRunner runner_{};
     std::optional<raft::sim::ScriptProblem> script_problem_{};

@@ -107,6 +107,10 @@ void Run::Narrate(bool needs_pages) {
 
 std::size_t Run::GoToPage(std::size_t page) {
     Narrate(/*needs_pages=*/true);
+    return ContinueToPage(page);
+}
+
+std::size_t Run::ContinueToPage(std::size_t page) {
     std::size_t page_count = 0;  // A scenario forgets its page count when it ends.
     jobs_.Append([&] {
         page_count = std::max(page_count, narration().page_count);

@@ -40,23 +40,24 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 // ---- Finding pages ----
 
-LessonRunner::LessonRunner(sim::Script script) : script_(std::move(script)) {
-    for (std::size_t i = 0; i < script_.lines.size(); ++i) {
-        const sim::Script::Line& line = script_.lines[i];
-        const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
+LessonRunner::LessonRunner(sim::Script script)
+    : script_(std::make_shared<const sim::Script>(std::move(script))) {
+    for (std::size_t i = 0; i < script_->lines.size(); ++i) {
+        const sim::Script::Line& line = script_->lines[i];
+        const bool is_text_page = SayIn(line) != nullptr && !AskedNext(*script_, i + 1);
         const bool is_prompt = line.command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
         page_count_ += is_text_page || is_prompt ? 1 : 0;
     }
     const auto generates_pages = [](const sim::Script::Line& line) {
         return line.command.Is<sim::PlayAsServer>();
     };
-    if (std::ranges::any_of(script_.lines, generates_pages)) CountGeneratedPages();
+    if (std::ranges::any_of(script_->lines, generates_pages)) CountGeneratedPages();
 }
 
 void LessonRunner::CountGeneratedPages() {
     LessonRunner copy = *this;
     sim::History history;
-    sim::ScriptRunner runner(script_);
+    sim::ScriptRunner runner(*script_);
     // A slow script must not delay its first page. Its page count then grows later.
     while (copy.active() && !copy.ended() && !copy.is_looking_ahead())
         copy.Continue({history, runner});
@@ -65,21 +66,21 @@ void LessonRunner::CountGeneratedPages() {
 }
 
 std::optional<LessonRunner::Page> LessonRunner::PageAt(std::size_t line) {
-    const sim::Script::Line& executed_line = script_.lines[line];
+    const sim::Script::Line& executed_line = script_->lines[line];
     Page page{.end_line = line + 1};
     const sim::Say* const own_say = SayIn(executed_line);
-    if (const sim::Say* const say = own_say != nullptr ? own_say : SayAbove(script_, line)) {
+    if (const sim::Say* const say = own_say != nullptr ? own_say : SayAbove(*script_, line)) {
         if (!say->text.english().empty()) page.text = say->text;
         page.text_is_question = say->is_question;
         page.departs_from_raft = say->departs_from_raft;
         page.subjects = say->subjects;
     }
     if (own_say != nullptr) {
-        if (AskedNext(script_, line + 1)) return std::nullopt;
+        if (AskedNext(*script_, line + 1)) return std::nullopt;
     } else if (const auto* const act = executed_line.command.As<sim::ActionPrompt>()) {
         // Only a script that was put together without the parser can lack the action.
-        if (page.end_line == script_.lines.size()) return std::nullopt;
-        page.solution = {script_.lines[page.end_line].command};
+        if (page.end_line == script_->lines.size()) return std::nullopt;
+        page.solution = {script_->lines[page.end_line].command};
         page.requested_action = Narration::RequestedAction{act->text, page.solution.front()};
     } else if (const auto* const question = executed_line.command.As<sim::Question>()) {
         page.kind = Page::Kind::kQuestion;
@@ -88,7 +89,7 @@ std::optional<LessonRunner::Page> LessonRunner::PageAt(std::size_t line) {
                              question->subjects.end());
         page.is_multi_select = question->is_multi_select;
         page.is_step = question->is_step;
-        page.choices = ChoicesAfter(script_, line);
+        page.choices = ChoicesAfter(*script_, line);
         page.end_line += page.choices.size();
         page.tried_choices.resize(page.choices.size());
     } else if (executed_line.command.Is<sim::Task>()) {
@@ -100,15 +101,15 @@ std::optional<LessonRunner::Page> LessonRunner::PageAt(std::size_t line) {
 }
 
 void LessonRunner::ReadTask(std::size_t line, Page& page) const {
-    const sim::Task& task = *script_.lines[line].command.As<sim::Task>();
+    const sim::Task& task = *script_->lines[line].command.As<sim::Task>();
     page.kind = Page::Kind::kTask;
     page.prompt = task.text;
     page.goal = task.goal;
     page.allowed_keywords = task.allowed_keywords;
     page.opens_playing = task.opens_playing;
     page.line_after_task = page.end_line;
-    while (page.line_after_task < script_.lines.size()) {
-        const sim::Command& command = script_.lines[page.line_after_task++].command;
+    while (page.line_after_task < script_->lines.size()) {
+        const sim::Command& command = script_->lines[page.line_after_task++].command;
         if (command.Is<sim::EndOfTask>()) break;
         if (const auto* const hint = command.As<sim::Hint>()) page.hints.push_back(hint->text);
         if (const auto* const failure = command.As<sim::TaskFailure>())
@@ -123,7 +124,7 @@ void LessonRunner::ReadTask(std::size_t line, Page& page) const {
 
 void LessonRunner::Resume(Run run) {
     auto& [history, runner] = run;
-    const auto& lines = script_.lines;
+    const auto& lines = script_->lines;
     const auto executed = std::span(lines).first(
         runner.finished(history) ? lines.size() : runner.next_line_index(history));
     for (const sim::RecordedLine& line : FindRecordedLines(history, history.branch(), executed)) {
@@ -142,7 +143,7 @@ void LessonRunner::Resume(Run run) {
     while (page_index_ + 1 < pages_.size() &&
            pages_[page_index_ + 1].cursor.position <= history.position())
         page_index_ += 1;
-    NumberExamples(history, 0, history.cursor());
+    CompletePages(history, 0, history.cursor());
     Arrive(run);
     if (!Is<OpenTask>()) return;
     // A goal can depend on any event since the task began.
@@ -202,7 +203,7 @@ void LessonRunner::RunAhead(Run run) {
         state_ = std::make_shared<LookAheadState>(LookAheadState{
             .start_cursor = history.cursor(),
             .pace = PaceRecorder(history,
-                                 MovingPartsAfter(script_, run.runner.next_line_index(history))),
+                                 MovingPartsAfter(*script_, run.runner.next_line_index(history))),
             .skips_animation = pages_.empty()});
     }
     const LookingAhead look_ahead = *As<LookingAhead>();
@@ -216,7 +217,7 @@ void LessonRunner::RunAhead(Run run) {
             look_ahead->slice_count = std::max(look_ahead->slice_count, kSlicesPerCall);
         if (!target_page && look_ahead->slice_count >= kSlicesPerCall) return;
     }
-    NumberExamples(history, *target_page, look_ahead->start_cursor);
+    CompletePages(history, *target_page, look_ahead->start_cursor);
     const sim::HistoryCursor& destination_cursor = pages_[*target_page].cursor;
     if (look_ahead->skips_animation || !pages_[*target_page].shows_cluster ||
         destination_cursor.branch != look_ahead->start_cursor.branch ||
@@ -229,7 +230,7 @@ void LessonRunner::RunAhead(Run run) {
     }
     Animation animation{.pace = look_ahead->pace.End(destination_cursor.position.at),
                         .target_page = *target_page};
-    if (IsOnSlide(script_, pages_[*target_page].end_line))
+    if (IsOnSlide(*script_, pages_[*target_page].end_line))
         pages_[*target_page].slide_pace = animation.pace;
     history.Go(look_ahead->start_cursor);
     state_ = std::move(animation);
@@ -248,11 +249,11 @@ std::optional<std::size_t> LessonRunner::LookAhead(Run run, LookAheadState& look
     }
     look_ahead.skips_animation = look_ahead.skips_animation || stop == End::kJumped;
     const bool starts_new_cluster =
-        stop == End::kAboutToJump && StartsNewCluster(script_, runner.next_line_index(history));
+        stop == End::kAboutToJump && StartsNewCluster(*script_, runner.next_line_index(history));
     constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
     std::size_t retained_bytes = history.retained_bytes();
     for (std::size_t i = 0; starts_new_cluster && i < cluster_index_; ++i)
-        retained_bytes += clusters_[i].history.retained_bytes();
+        retained_bytes += clusters_[i]->history.retained_bytes();
     if (starts_new_cluster && retained_bytes > kKeptBytesMax) {
         runner.RefuseNextLine(
             history,
@@ -263,18 +264,18 @@ std::optional<std::size_t> LessonRunner::LookAhead(Run run, LookAheadState& look
         stop = End::kProblem;
     } else if (starts_new_cluster) {
         clusters_.resize(cluster_index_ + 2);
-        SavedCluster& saved = clusters_[cluster_index_++];
-        saved = {history, runner};
+        SavedCluster saved{history, runner};
         // On returning to this cluster, the runner must execute that line afresh.
         saved.runner.Jump(saved.history, runner.next_line_index(history));
+        clusters_[cluster_index_++] = std::make_shared<SavedCluster>(std::move(saved));
         cluster_changed_ = true;
     }
     std::optional<Page> next_page;
     if (stop == End::kFinished || stop == End::kProblem || history.is_budget_exhausted()) {
-        next_page = Page{.kind = Page::Kind::kEnd, .end_line = script_.lines.size()};
+        next_page = Page{.kind = Page::Kind::kEnd, .end_line = script_->lines.size()};
     } else if (stop == End::kNarrated) {
         const std::size_t line = runner.next_line_index(history) - 1;
-        const auto* const play_as_server = script_.lines[line].command.As<sim::PlayAsServer>();
+        const auto* const play_as_server = script_->lines[line].command.As<sim::PlayAsServer>();
         if (play_as_server != nullptr) look_ahead.played_server = play_as_server->server;
         next_page = PageAt(line);
     }
@@ -342,10 +343,11 @@ std::optional<std::size_t> LessonRunner::AskAsServer(Run run, LookAheadState& lo
 void LessonRunner::RestorePage(Run run, const Page& page) {
     if (page.cluster_index != cluster_index_) {
         clusters_.resize(std::max(clusters_.size(), cluster_index_ + 1));
-        clusters_[cluster_index_] = {run.history, run.runner};
+        clusters_[cluster_index_] =
+            std::make_shared<SavedCluster>(SavedCluster{run.history, run.runner});
         cluster_index_ = page.cluster_index;
-        run.history.ReplaceWith(clusters_[cluster_index_].history);
-        run.runner = clusters_[cluster_index_].runner;
+        run.history.ReplaceWith(clusters_[cluster_index_]->history);
+        run.runner = clusters_[cluster_index_]->runner;
         cluster_changed_ = true;
     }
     run.history.Go(page.cursor);
@@ -396,11 +398,11 @@ std::size_t LessonRunner::ShownPageIndex() const {
 
 std::size_t LessonRunner::DisplayedPageIndex() const {
     if (!ended()) return page_index_;
-    const auto main_line = std::ranges::find_if(script_.lines, [](const sim::Script::Line& line) {
+    const auto main_line = std::ranges::find_if(script_->lines, [](const sim::Script::Line& line) {
         return SayIn(line) != nullptr && SayIn(line)->is_main_page;
     });
     const auto main_page = std::ranges::find_if(pages_, [&](const Page& page) {
-        return std::cmp_greater(page.end_line, main_line - script_.lines.begin());
+        return std::cmp_greater(page.end_line, main_line - script_->lines.begin());
     });
     return main_page == pages_.end() ? page_index_
                                      : static_cast<std::size_t>(main_page - pages_.begin());
@@ -478,7 +480,7 @@ void LessonRunner::Continue(Run run) {
             return AnswerClicked(run);
         } else if (page.kind == Page::Kind::kQuestion && !page.is_finished) {
             if (page.is_step) return ShowAnswer(run);
-            if (IsOnSlide(script_, page.end_line) && RightChoice() && !AnsweredByClick(page) &&
+            if (IsOnSlide(*script_, page.end_line) && RightChoice() && !AnsweredByClick(page) &&
                 !ChoosesRules(page))
                 return MarkAnswer(true);
             if (std::exchange(page.voting_closed, true)) ShowAnswer(run);
@@ -556,8 +558,8 @@ void LessonRunner::JudgeSelection(Run run) {
 }
 
 bool LessonRunner::PlayScene(const std::string& name) {
-    const auto scene = std::ranges::find(script_.scenes, name, &sim::Script::NamedScene::name);
-    if (scene == script_.scenes.end()) return false;
+    const auto scene = std::ranges::find(script_->scenes, name, &sim::Script::NamedScene::name);
+    if (scene == script_->scenes.end()) return false;
     pending_scene_ = sim::Script{.lines = scene->lines};
     current_page().played_scene_names.push_back(name);
     return true;
@@ -591,7 +593,7 @@ void LessonRunner::ContinueAfterScene(Run run) {
     if (!Is<Feedback>()) return;
     const Page& page = current_page();
     if (!page.is_finished || As<Feedback>()->text != page.prompt ||
-        !ExplainedNext(script_, page.end_line))
+        !ExplainedNext(*script_, page.end_line))
         return;
     returns_on_arrival_ = has_returned_;
     Continue(run);
@@ -603,7 +605,8 @@ void LessonRunner::FollowVerdict(Run run, const std::string& scene_name, Localiz
     const bool has_scene = PlayScene(scene_name);
     state_ = feedback.empty() ? State(Waiting{}) : Feedback{std::move(feedback)};
     if (!page.is_finished || Is<Feedback>()) return;
-    if (page.is_step || (!has_scene && ExplainedNext(script_, page.end_line))) return Continue(run);
+    if (page.is_step || (!has_scene && ExplainedNext(*script_, page.end_line)))
+        return Continue(run);
     // The verdict is displayed with the question: the next page is about something else, or the
     // student may leave the scene early.
     if (!page.prompt.empty()) state_ = Feedback{page.prompt};
@@ -817,12 +820,6 @@ std::optional<sim::Script> LessonRunner::TakeScene() {
 
 namespace {
 
-// Adds the screen parts that the page ending before `line` shows, and those it leaves room for.
-void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
-    narration.visible_parts = PartsAt(script, line);
-    narration.example_parts = ExampleParts(script, line);
-}
-
 // Removes the screen parts that need the script, and adds those needed to run the cluster.
 void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
     std::erase(parts, sim::ScreenPart::kWaiting);
@@ -837,7 +834,7 @@ std::optional<LessonRunner::Way> LessonRunner::WayToPage(const sim::History& his
     if (pages_.empty() || Is<LookingAhead, SolutionPlayback, LeftPage>()) return std::nullopt;
     const std::size_t index = Is<Animation>() ? ShownPageIndex() : page_index_;
     const Page& page = pages_[index];
-    const auto parts = PartsAt(script_, page.end_line);
+    const auto& parts = page.visible_parts;
     if (!page.shows_cluster || (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
         return std::nullopt;
     const sim::HistoryCursor to = Is<Animation>() ? page.cursor : history.cursor();
@@ -854,16 +851,16 @@ std::optional<LessonRunner::Way> LessonRunner::WayToPage(const sim::History& his
                page.text_is_question || (page.kind == Page::Kind::kQuestion && !page.is_finished)};
 }
 
-void LessonRunner::NumberExamples(const sim::History& history, std::size_t first,
-                                  const sim::HistoryCursor& seen) {
+void LessonRunner::CompletePages(const sim::History& history, std::size_t first,
+                                 const sim::HistoryCursor& seen) {
     using View = sim::SlideTitle::View;
-    Example example =
-        first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
+    Example example = first > 0 ? pages_[first - 1].example
+                                : Example{.is_numbered = HasSeveralExamples(*script_)};
     // During a task, the run has advanced beyond the page's cursor.
     if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
     for (Page& page : std::span(pages_).subspan(first)) {
         const Narration::Slide slide =
-            page.kind == Page::Kind::kEnd ? Narration::Slide() : SlideAt(script_, page.end_line);
+            page.kind == Page::Kind::kEnd ? Narration::Slide() : SlideAt(*script_, page.end_line);
         page.shows_cluster = slide.bullet_points.empty() &&
                              slide.view_id != NameOf(View::kArchitecture) &&
                              slide.view_id != NameOf(View::kJointConsensus);
@@ -872,9 +869,11 @@ void LessonRunner::NumberExamples(const sim::History& history, std::size_t first
                                pages_[first - 1].shows_cluster &&
                                page.cluster_index == pages_[first - 1].cluster_index;
         const auto cluster_id =
-            ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
+            ends_here ? example.cluster_id : ClusterCountAt(*script_, page.end_line);
         if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
         page.example = example;
+        page.visible_parts = PartsAt(*script_, page.end_line);
+        page.example_parts = ExampleParts(*script_, page.end_line);
     }
 }
 
@@ -946,7 +945,7 @@ Narration::JudgedAnswer LessonRunner::AnswerOfScene() const {
 void LessonRunner::AddPromptTo(Narration& narration) const {
     const Page& page = current_page();
     for (std::size_t line = page_start_line(); line < page_end_line(); ++line) {
-        if (const auto* const say = script_.lines[line].command.As<sim::Say>())
+        if (const auto* const say = script_->lines[line].command.As<sim::Say>())
             narration.is_invitation = say->is_invitation;
     }
     narration.prompt = page.prompt;
@@ -999,7 +998,7 @@ void LessonRunner::AddFeedbackTo(Narration& narration) const {
     const bool is_missed = page.verdict == Narration::Verdict::kWrong ||
                            page.verdict == Narration::Verdict::kPartlyRight;
     if (is_missed && narration.feedback != page.prompt && !page.played_server &&
-        ExplainedNext(script_, page.end_line))
+        ExplainedNext(*script_, page.end_line))
         narration.judged_answer = WithoutRightAnswer(narration.judged_answer);
     narration.state = Narration::State::kWaiting;
     narration.selected_targets = page.clicked_targets;
@@ -1065,10 +1064,11 @@ Narration LessonRunner::CurrentNarration() const {
     if (pages_.empty()) return narration;
     const Page& page = current_page();
     const auto line = pages_[ShownPageIndex()].end_line;
-    AddPartsTo(narration, script_, line);
+    narration.visible_parts = pages_[ShownPageIndex()].visible_parts;
+    narration.example_parts = pages_[ShownPageIndex()].example_parts;
     narration.departs_from_raft = DepartsFromRaft();
     narration.example = CurrentExample();
-    if (!ended()) narration.slide = SlideAt(script_, line);
+    if (!ended()) narration.slide = SlideAt(*script_, line);
     narration.page = std::min(page_index_ + 1, page_count_);
     narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked ||
                             page.solution_was_shown;
@@ -1084,7 +1084,7 @@ Narration LessonRunner::CurrentNarration() const {
         narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
     // The text above a task describes the state before it.
     const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
-    narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;
+    narration.text = is_solved ? FeedbackOnTask(*script_, page.line_after_task) : page.text;
     narration.subjects = pages_[ShownPageIndex()].subjects;
     using Shown = Narration::State;
     if (const auto* const playback = As<SolutionPlayback>()) {
@@ -1097,7 +1097,7 @@ Narration LessonRunner::CurrentNarration() const {
     // The text after a question explains its answer. A new question keeps only the verdict.
     if (Is<Animation>()) narration.judged_answer = JudgedAt(page);
     if (!Is<Animation>() && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
-        ExplainedNext(script_, pages_[page_index_ - 1].end_line) &&
+        ExplainedNext(*script_, pages_[page_index_ - 1].end_line) &&
         page.verdict == Narration::Verdict::kNone) {
         const Page& question_page = pages_[page_index_ - 1];
         narration.judged_answer = JudgedAt(question_page);
@@ -1116,9 +1116,9 @@ Narration LessonRunner::CurrentNarration() const {
     }
     narration.played_server = page.played_server;
     narration.message_id = page.message_id;
-    if (!is_solved) narration.highlighted_targets = FocusAt(script_, line);
-    narration.lesson_link = PageLinkAt(script_, page.end_line);
-    narration.why_not_goal = GoalAt(script_, page.end_line);
+    if (!is_solved) narration.highlighted_targets = FocusAt(*script_, line);
+    narration.lesson_link = PageLinkAt(*script_, page.end_line);
+    narration.why_not_goal = GoalAt(*script_, page.end_line);
     narration.state = ended()                              ? Shown::kEnded
                       : page.kind == Page::Kind::kText     ? Shown::kWaiting
                       : page.kind == Page::Kind::kQuestion ? Shown::kQuestion
@@ -1153,8 +1153,8 @@ void LessonRunner::RestartTask(Run run) {
     RestorePage(run, page);
     // The lines after the task will run again, and a bookmark cannot be set twice.
     for (std::size_t i = page.line_after_task;
-         i < script_.lines.size() && !StartsNewCluster(script_, i); ++i) {
-        if (const auto* const bookmark = script_.lines[i].command.As<sim::SetBookmark>())
+         i < script_->lines.size() && !StartsNewCluster(*script_, i); ++i) {
+        if (const auto* const bookmark = script_->lines[i].command.As<sim::SetBookmark>())
             static_cast<void>(history.Do(sim::RemoveBookmark{bookmark->name}));
     }
     if (!history.at_end()) {
@@ -1266,7 +1266,7 @@ bool LessonRunner::IsRequestedAction(const sim::Command& command,
 bool LessonRunner::HasClusterForSideRun() const {
     if (pages_.empty() || Is<LookingAhead, LeftPage>()) return false;
     const Page& shown_page = pages_[ShownPageIndex()];
-    const auto parts = PartsAt(script_, shown_page.end_line);
+    const auto& parts = shown_page.visible_parts;
     return shown_page.shows_cluster &&
            (!parts || std::ranges::count(*parts, sim::ScreenPart::kWaiting) == 0);
 }
@@ -1446,7 +1446,7 @@ std::size_t LessonRunner::AnswerNumber() const {
                                               : line.command.Is<sim::Question>();
     };
     return static_cast<std::size_t>(
-        std::ranges::count_if(std::span(script_.lines).first(page.end_line), is_like_page));
+        std::ranges::count_if(std::span(script_->lines).first(page.end_line), is_like_page));
 }
 
 void LessonRunner::SaveAnswer(SavedAnswer answer) {

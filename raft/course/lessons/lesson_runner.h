@@ -231,6 +231,9 @@ class LessonRunner {
         sim::HistoryCursor cursor{};
         bool shows_cluster = true;  // False for a slide with only text or a schematic diagram.
         Example example{};          // Of the last page up to this one that shows a cluster.
+        // As in `Narration`. Finding them takes a search through the script.
+        std::optional<std::vector<sim::ScreenPart>> visible_parts{};
+        std::vector<sim::ScreenPart> example_parts{};
         Kind kind = Kind::kText;
         std::size_t end_line = 0;  // Index of the script line after the page.
         LocalizedText text{};
@@ -349,9 +352,10 @@ class LessonRunner {
     [[nodiscard]] std::size_t ShownPageIndex() const;
     // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
-    // Sets the examples of the new pages from index `first` on. `seen` was displayed last.
-    void NumberExamples(const sim::History& history, std::size_t first,
-                        const sim::HistoryCursor& seen);
+    // Sets the examples and parts of the new pages from index `first` on. `seen` was displayed
+    // last.
+    void CompletePages(const sim::History& history, std::size_t first,
+                       const sim::HistoryCursor& seen);
     [[nodiscard]] Example CurrentExample() const;
     // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
     std::optional<std::size_t> LookAhead(Run run, LookAheadState& look_ahead);
@@ -430,7 +434,8 @@ class LessonRunner {
     void RestartTask(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
 
-    sim::Script script_{};
+    // Copies share the script and the saved clusters, so that copying one is cheap.
+    std::shared_ptr<const sim::Script> script_ = std::make_shared<sim::Script>();
     std::size_t page_count_ = 0;  // How many pages the script will have.
     // How many of them each `be` command generates, by the index of the line after its `done`.
     std::map<std::size_t, std::size_t> generated_page_counts_{};
@@ -440,7 +445,8 @@ class LessonRunner {
         sim::History history{};
         sim::ScriptRunner runner{};
     };
-    std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
+    // The element at `cluster_index_` is stale or null.
+    std::vector<std::shared_ptr<const SavedCluster>> clusters_{};
     std::size_t cluster_index_ = 0;
     bool cluster_changed_ = false;
     bool has_returned_ = false;        // The page was restored after a scene or a task attempt.
