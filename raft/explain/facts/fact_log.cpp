@@ -837,8 +837,8 @@ void BranchMilestones::Update(History& history, const RecentEvents& recent_event
         branch.end_event - start <= kWholeRunEvents ? kWholeRunEvents : kReachEvents;
     const EventId first_wanted = std::max(start, cursor - std::min(cursor, reach)) + 1;
     const EventId last_wanted = std::min(branch.end_event, cursor + reach);
-    const std::array<std::uint64_t, 4> version{history.restart_count(), history.change_count(),
-                                               history.branch(), branch.overwrite_count};
+    const std::array<std::uint64_t, 3> version{history.restart_count(), history.branch(),
+                                               branch.overwrite_count};
     if (std::exchange(version_, version) != version || first_event_ == 0 ||
         last_event_ > branch.end_event || cursor + 1 < first_event_ ||
         last_event_ + 2 * reach < cursor) {

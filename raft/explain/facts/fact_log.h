@@ -190,7 +190,7 @@ class BranchMilestones {
   private:
     FactLog log_{/*keeps_minor_facts=*/false};
     std::uint64_t earlier_revisions_ = 0;     // The revisions of discarded `FactLog`s.
-    std::array<std::uint64_t, 4> version_{};  // Identifies the branch and its contents.
+    std::array<std::uint64_t, 3> version_{};  // Identifies the branch and its contents.
     EventId first_event_ = 0;                 // `log_` has seen [`first_event_`, `last_event_`].
     EventId last_event_ = 0;
     bool starts_late_ = false;

@@ -38,24 +38,31 @@ bool IsUnlogged(const Event& event) {
 }
 
 struct FactsOfRange {
-    FactLog log{/*keeps_minor_facts=*/true};
+    const FactLog& log;
     std::vector<Fact> facts{};  // The facts that the summary may use, ordered by event.
     EventId after_event = 0;    // `facts` is complete for (`after_event`, `last_event`].
     EventId last_event = 0;
     bool has_violation = false;
 };
 
-// Replays the range into `range.log`, and adds the facts that the log omits to `range.facts`.
-void ReplayFacts(History& history, FactsOfRange& range) {
+// Replays the range into `progress.log`, and adds the facts that the log omits to `range.facts`.
+void ReplayFacts(History& history, SummaryProgress& progress, FactsOfRange& range) {
     // The replay proceeds in slices of this many events. It starts up to one slice before the
     // range, to learn the names of earlier entries.
     constexpr EventId kSliceEvents = 50'000;
-    EventId seen = std::max(history.branches().front().fork_event,
-                            range.after_event - std::min(range.after_event, kSliceEvents));
-    for (; seen < range.last_event && !range.has_violation; seen += kSliceEvents) {
-        const EventId last = std::min(seen + kSliceEvents, range.last_event);
-        for (const Event& event : history.Events(history.branch(), seen + 1, last)) {
-            range.log.Add(event);
+    const EventId start = std::max(history.branches().front().fork_event,
+                                   range.after_event - std::min(range.after_event, kSliceEvents));
+    const std::array<std::uint64_t, 3> version{
+        history.restart_count(), history.branch(),
+        history.branches()[history.branch()].overwrite_count};
+    if (progress.version != version || progress.last_event < start ||
+        progress.last_event > range.after_event)
+        progress = {.last_event = start, .version = version};
+    while (progress.last_event < range.last_event && !range.has_violation) {
+        const EventId first = progress.last_event + 1;
+        progress.last_event = std::min(progress.last_event + kSliceEvents, range.last_event);
+        for (const Event& event : history.Events(history.branch(), first, progress.last_event)) {
+            progress.log.Add(event);
             if (event.id <= range.after_event || range.has_violation) continue;
             if (std::holds_alternative<ViolationEvent>(event.body)) {
                 range.has_violation = true;
@@ -130,12 +137,13 @@ bool IsStallOfTiming(const Fact& fact) {
                               stalled->stall.cause) > 0;
 }
 
-FactsOfRange CollectFacts(History& history, StateFinder& states, EventId after_event,
-                          EventId last_event) {
+FactsOfRange CollectFacts(History& history, StateFinder& states, SummaryProgress& progress,
+                          EventId after_event, EventId last_event) {
     using namespace facts;
-    FactsOfRange range{.after_event = StartOfReplay(history, states, after_event, last_event),
+    FactsOfRange range{.log = progress.log,
+                       .after_event = StartOfReplay(history, states, after_event, last_event),
                        .last_event = EndOfReplay(history, states, after_event, last_event)};
-    ReplayFacts(history, range);
+    ReplayFacts(history, progress, range);
     std::vector<Fact> list;
     for (const Fact& fact : range.log.milestones()) {
         if (fact.Is<VoteDenied>() ||
@@ -570,6 +578,8 @@ Cluster StateFinder::First(EventId from, EventId to,
 
 EventId StateFinder::SkipAhead(EventId from, EventId to,
                                const std::function<bool(const Cluster&)>& test) const {
+    // A skip can miss a brief state, so a short range must not depend on where checkpoints are.
+    if (to < from + sim::HistoryLimits().events_per_checkpoint) return from;
     for (const BranchId branch : history_.PathTo(history_.branch())) {
         const EventId end = std::min(to, history_.LastEventOn(branch, history_.branch()));
         for (const Checkpoint& checkpoint : history_.branches()[branch].checkpoints) {
@@ -583,10 +593,13 @@ EventId StateFinder::SkipAhead(EventId from, EventId to,
 }
 
 Summary Summarize(History& history, EventId after_event, EventId last_event,
-                  std::span<const EventId> told_actions, std::size_t steps_max) {
+                  std::span<const EventId> told_actions, std::size_t steps_max,
+                  SummaryProgress* progress) {
     if (after_event >= last_event) return {};
+    SummaryProgress own_progress;
     StateFinder states(history);
-    const FactsOfRange range = CollectFacts(history, states, after_event, last_event);
+    const FactsOfRange range = CollectFacts(
+        history, states, progress != nullptr ? *progress : own_progress, after_event, last_event);
     SummaryContext context{states, range.facts, range.last_event};
     const Cluster start = states.After(0);
     for (const Server& server : start.servers())

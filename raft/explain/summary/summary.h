@@ -2,11 +2,13 @@
 // keys are all built from these steps.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <span>
 #include <vector>
 
 #include "raft/explain/facts/fact.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/commands/figure_commands.h"
 #include "raft/sim/history/history.h"
 
@@ -38,6 +40,14 @@ struct Summary {
 
 inline constexpr std::size_t kSummaryStepsMax = 8;
 
+// What a summary has read of a branch. With it, the summary of the following events need not replay
+// the earlier ones again to learn the names of their entries.
+struct SummaryProgress {
+    FactLog log{/*keeps_minor_facts=*/true};
+    sim::EventId last_event = 0;             // `log` has seen the events up to this one.
+    std::array<std::uint64_t, 3> version{};  // Identifies the branch and its contents.
+};
+
 // Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
 // times. It ends at a violation, or at a stall that lasts to the end. There are about four steps,
 // and none if nothing notable has happened. Only the story of a violation can have more than
@@ -46,9 +56,12 @@ inline constexpr std::size_t kSummaryStepsMax = 8;
 // `told_actions` are the sorted events of actions that the caller describes itself. Later steps
 // repeat such an action only if they explain it. To keep the order of time, a step is split at any
 // such action before its main item (unless it follows an omission), which can exceed that limit.
+//
+// `progress` is updated. It may be null, or be from any earlier summary of the same script.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {},
-                                std::size_t steps_max = kSummaryStepsMax);
+                                std::size_t steps_max = kSummaryStepsMax,
+                                SummaryProgress* progress = nullptr);
 
 // Returns a title in the present tense: "S3 crashes".
 [[nodiscard]] LocalizedText TitleOfFact(const Fact& fact);
