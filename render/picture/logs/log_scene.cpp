@@ -285,7 +285,6 @@ class LogLayouter {
     // Adds what all panels of a figure must have room for: nextIndex, commands, states and
     // annotations.
     void MeasureForFigure() {
-        constexpr Index kMeasuredMax = 1000;  // No figure has space for more.
         const TextStyle label_style{{}, scene_.font_size};
         if (const auto leader = view_.cluster.leader(); leader && view_.Shows(Part::kProgress)) {
             const Index next_index = view_.cluster.server(*leader).node().log().last_index() + 1;
@@ -316,14 +315,8 @@ class LogLayouter {
                     std::max({columns_.state_width, width + 1.5F * scene_.font_size,
                               kStateWidthMin * scene_.font_size});
             }
-            const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
-            for (Index index = log.first_index(); index <= last; ++index) {
-                if (raft::sim::IsHole(log.At(index))) continue;
-                const std::string label = CellOf(view_, log.At(index)).label;
-                columns_.label_width =
-                    std::max(columns_.label_width, metrics_.MeasureText(label, label_style).x);
-            }
         }
+        MeasureLabels(label_style);
         // For the bracket of a conflict.
         if (!view_.cluster.violations().empty() && !IsAnnotatedFigure(view_))
             columns_.bracket_width = std::max(columns_.bracket_width, 1.6F * scene_.font_size);
@@ -334,6 +327,26 @@ class LogLayouter {
             columns_.bracket_width = std::max(columns_.bracket_width, width);
         }
         MeasureAnnotations(view_, metrics_, columns_);
+    }
+
+    void MeasureLabels(const TextStyle& style) {
+        constexpr Index kMeasuredMax = 1000;  // No figure has space for more.
+        // Most entries are in every log, and share their payload.
+        std::vector<std::pair<Index, const void*>> measured(kMeasuredMax + 1);
+        for (const Slot slot : ShownSlots(view_)) {
+            const raft::Log& log = view_.cluster.servers()[slot].node().log();
+            const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
+            for (Index index = log.first_index(); index <= last; ++index) {
+                const raft::Entry& entry = log.At(index);
+                const std::pair<Index, const void*> key{index, entry.payload.get()};
+                if (raft::sim::IsHole(entry) ||
+                    std::exchange(measured[index % measured.size()], key) == key)
+                    continue;
+                columns_.label_width =
+                    std::max(columns_.label_width,
+                             metrics_.MeasureText(CellOf(view_, entry).label, style).x);
+            }
+        }
     }
 
     [[nodiscard]] bool HasConfiguration() const {
