@@ -18,7 +18,8 @@ target_sources(app PRIVATE
     slides/slide_steps.cpp
     slides/slide_text.cpp
     slides/slide_views.cpp
-    slides/slide_wording.cpp)
+    slides/slide_wording.cpp
+    slides/step_player.cpp)
 raftarium_hot_sources(app images/rasterizer.cpp)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.

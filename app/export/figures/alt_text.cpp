@@ -93,7 +93,7 @@ std::string AltTextOfShots(std::span<const Shot> shots,
         add_verbatim(translator.Relabel(sentence));
     };
     for (const Shot& shot : shots) {
-        const raft::sim::Cluster& cluster = shot.run->cluster();
+        const raft::sim::Cluster& cluster = shot.run().cluster();
         if (shot.caption.empty()) {
             const bool has_title = !shot.heading.empty() && !shot.heading.ends_with(')');
             add_verbatim(has_title && !shot.heading.ends_with('.') ? shot.heading + ":"

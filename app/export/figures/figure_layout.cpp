@@ -73,7 +73,7 @@ FigureLayout LayOutRings(PanelDrawer& drawer, std::span<const Shot> shots) {
         return fit.is_crowded;
     };
     is_crowded_in({page_width, page_width});  // Later partitions affect server positions.
-    const auto count = static_cast<float>(shots.back().run->cluster().servers().size());
+    const auto count = static_cast<float>(shots.back().run().cluster().servers().size());
     float width = 153;  // Four rings fit across a page, or three after two `kStep`s.
     while (width < std::min(page_width, kWidthPerServer * (count + 1))) width += kStep;
     while (width < page_width && is_crowded_in({width, page_width + kRingLabelsHeight}))
@@ -186,7 +186,7 @@ FigureLayout LayOutGrid(PanelDrawer& drawer, std::span<const Shot> shots,
 FigureLayout WithRingHeight(PanelDrawer& drawer, std::span<const Shot> shots, FigureLayout layout) {
     const float width = layout.rows.front().front().width;
     const float height_max = width * 0.85F + 85;
-    const auto server_count = static_cast<float>(shots.back().run->cluster().servers().size());
+    const auto server_count = static_cast<float>(shots.back().run().cluster().servers().size());
     layout.ring_height = std::min(70 + 32 * server_count, height_max);
     for (;;) {
         const RingFit fit =

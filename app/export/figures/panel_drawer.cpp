@@ -25,7 +25,7 @@ Result<AnnotationTimes> AnnotationTimesOf(const Shot& shot) {
     for (const auto* line : shot.annotations) {
         const auto* const annotation = line->command.As<raft::sim::Annotation>();
         if (!annotation->time_range) continue;
-        const core::LoadedScript& script = shot.run->script();
+        const core::LoadedScript& script = shot.run().script();
         const auto from = TimeOf(script, annotation->time_range->from, core::Edge::kBeginning);
         const auto to = TimeOf(script, annotation->time_range->to, core::Edge::kEnd);
         if (from.ok() && to.ok() && from.value() <= to.value()) {
@@ -84,7 +84,8 @@ Result<views::PanelRequest> TimedRequestFor(const Shot& shot, views::ViewKind vi
         if (!times.ok()) return Error{times.error()};
         request.annotation_times = std::move(times.value());
     }
-    request.end_time = range.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
+    request.end_time =
+        range.to.value_or(std::max<raft::sim::Micros>(shot.run().history().now(), 1));
     // A caption covers the time since the previous panel. An annotation may be about any time.
     const bool continues = is_diagram && !shot.caption.empty() && shot.earlier_cluster != nullptr &&
                            shot.earlier_cluster->now() < request.end_time &&
@@ -101,20 +102,21 @@ Result<views::PanelRequest> TimedRequestFor(const Shot& shot, views::ViewKind vi
 
 // A page with a title has no room for the fields of the message in focus.
 bool HasFields(const Shot& shot) {
-    return shot.allows_fields && !shot.hides_messages && shot.run->narration().slide.title.empty();
+    return shot.allows_fields && !shot.hides_messages && shot.run().narration().slide.title.empty();
 }
 
 bool HidesAllServers(const Shot& shot) {
-    return std::ranges::all_of(shot.run->cluster().servers(), [&](const raft::sim::Server& server) {
-        return raft::Contains(shot.settings.hidden_servers, server.id());
-    });
+    return std::ranges::all_of(shot.run().cluster().servers(),
+                               [&](const raft::sim::Server& server) {
+                                   return raft::Contains(shot.settings.hidden_servers, server.id());
+                               });
 }
 
 raft::LocalizedText OmissionWarning(const Shot& shot, const raft::sim::Script::Line& line) {
     return raft::FormatText(
         _("line {line} annotates something that the figure does not show at {time}: {text}"),
         {{"line", line.line_number},
-         {"time", raft::explain::TimeText(shot.run->history().now())},
+         {"time", raft::explain::TimeText(shot.run().history().now())},
          {"text", line.text}});
 }
 
@@ -202,7 +204,7 @@ Drawn PanelDrawer::Draw(const Shot& shot, const views::PanelRequest& request,
     for (int frame = 0; frame < 3; ++frame) {
         drawn.shapes = std::make_shared<render::DisplayList>(metrics_);
         imgui_.Frame([&] {
-            drawn.report = shell::RunFigureView(*shot.run, ui_, ContextFor(*drawn.shapes), request,
+            drawn.report = shell::RunFigureView(shot.run(), ui_, ContextFor(*drawn.shapes), request,
                                                 draw, {{}, size});
         });
     }
@@ -230,7 +232,7 @@ std::vector<const raft::sim::Annotation*> PanelDrawer::Annotate(const Shot& shot
                                 : panel.report.labels_in_place ? theme_.text
                                                                : theme_.alarm;
     return views::Annotate(ContextFor(*panel.shapes), *panel.shapes, width, request, panel.report,
-                           shot.run->cluster(), language(), color);
+                           shot.run().cluster(), language(), color);
 }
 
 // A slide reserves three lines for the fields. A figure grows instead.
@@ -249,7 +251,7 @@ render::UiContext PanelDrawer::ContextFor(render::DisplayList& drawing) const {
 
 float HeightOf(views::ViewKind view, const Shot& shot, float width) {
     const auto height = views::RowOf(view).export_height;
-    const auto server_count = static_cast<float>(shot.run->cluster().servers().size());
+    const auto server_count = static_cast<float>(shot.run().cluster().servers().size());
     return height != nullptr ? height({width, server_count, shot.is_slide}) : kPanelHeightMax;
 }
 

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <set>
 #include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -17,6 +19,7 @@
 #include "app/export/figures/figure_layout.h"
 #include "app/export/figures/panel_drawer.h"
 #include "app/export/figures/shot.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/picture/picture.h"
 #include "render/state/view_kinds.h"
@@ -64,6 +67,14 @@ ShotLayout RoomFor(const Shot& shot, std::size_t first, const FigureLayout& layo
     return room;
 }
 
+std::string ViewsThatHideServers() {
+    std::vector<std::string> ids;
+    for (const views::ViewSpec& spec : views::kViewSpecs) {
+        if (spec.can_hide_servers) ids.emplace_back(spec.id);
+    }
+    return raft::Join(ids, ", ");
+}
+
 std::vector<raft::LocalizedText> FigureWarnings(std::span<const Shot> shots,
                                                 const FigurePanels& panels) {
     std::vector<raft::LocalizedText> warnings = panels.warnings;
@@ -71,9 +82,9 @@ std::vector<raft::LocalizedText> FigureWarnings(std::span<const Shot> shots,
         shots, [](const Shot& shot) { return !shot.settings.hidden_servers.empty(); });
     for (const views::ViewKind view : shots.front().views) {
         if (!hides_servers || views::CanHideServers(view)) continue;
-        warnings.push_back(raft::FormatText(
-            _("the {view} view cannot hide servers; only ring, logs, diagram and terms can"),
-            {{"view", views::RowOf(view).id}}));
+        warnings.push_back(
+            raft::FormatText(_("the {view} view cannot hide servers; these can: {views}"),
+                             {{"view", views::RowOf(view).id}, {"views", ViewsThatHideServers()}}));
     }
     if (panels.omitted_label_count > 0) {
         warnings.push_back(raft::FormatText(
@@ -189,7 +200,7 @@ class FigureComposer {
     void DrawChangedRules(render::DisplayList& panels) {
         std::set<raft::Bug> bugs;
         for (const Shot& shot : shots_) {
-            for (const raft::sim::Server& server : shot.run->cluster().servers()) {
+            for (const raft::sim::Server& server : shot.run().cluster().servers()) {
                 for (const raft::Bug bug : server.node().options().bugs.List()) bugs.insert(bug);
             }
         }
@@ -286,7 +297,7 @@ Printed PrintFigure(std::span<const Shot> shots, views::UiState& ui, const Figur
     Figure figure{.drawing = composer.Compose(layout.rows, /*is_tight=*/false),
                   .width_mm = options.width_mm,
                   .use_serif_font = options.use_serif_font,
-                  .title = shots.front().run->script().title.In(drawer.language()),
+                  .title = shots.front().run().script().title.In(drawer.language()),
                   .alt_text = AltTextOfShots(shots, panels.omitted_annotations, drawer.language()),
                   .warnings = FigureWarnings(shots, panels)};
     if (HasOwnWidths(shots.front()) && !FitsPage(figure))
@@ -307,7 +318,7 @@ Result<Figure> DrawFigure(core::Run& run, views::UiState& ui, const FigureOption
     auto shots = ShotsOf(run, options, ui.settings.language, runs);
     if (!shots.ok()) return Error{shots.error()};
     const auto range =
-        core::RangeOf(shots.value().front().run->script(), options.range_start, options.range_end);
+        core::RangeOf(shots.value().front().run().script(), options.range_start, options.range_end);
     if (!range.ok()) return Error{range.error()};
     ui.settings.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     ChooseContent(shots.value(), ui, options);

@@ -52,7 +52,7 @@ Result<std::vector<core::TimeSpec>> ExpandBookmarks(
 
 // Describes the latest change in `shot` since the event `previous`, or else gives its time.
 std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
-    raft::sim::History& history = shot.run->history();
+    raft::sim::History& history = shot.run().history();
     // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
     const auto steps =
         raft::explain::Summarize(history, previous, history.cluster().last_event()).steps;
@@ -95,10 +95,10 @@ Result<Runs> RunsAt(const core::LoadedScript& script, const std::vector<core::Ti
 // Returns whether the script's `show` lists `part`: on the page of `shot` or, without pages, in its
 // last `show` line.
 bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
-    auto parts = shot.run->narration().visible_parts;
-    for (const raft::sim::Script::Line& line : shot.run->script().script.lines) {
+    auto parts = shot.run().narration().visible_parts;
+    for (const raft::sim::Script::Line& line : shot.run().script().script.lines) {
         const auto* const show = line.command.As<raft::sim::Show>();
-        if (show != nullptr && !shot.run->lesson().lesson_runner().active()) parts = show->parts;
+        if (show != nullptr && !shot.run().lesson().lesson_runner().active()) parts = show->parts;
     }
     return parts && std::ranges::count(*parts, part) > 0;
 }
@@ -114,7 +114,7 @@ std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& l
 const raft::sim::Cluster* EarlierClusterOf(core::Run& run, const std::vector<Shot>& shots) {
     const raft::sim::History& history = run.history();
     for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
-        const raft::sim::History& earlier = shot->run->history();
+        const raft::sim::History& earlier = shot->run().history();
         const raft::sim::BranchId branch = earlier.OwnerOf(earlier.cursor());
         if (earlier.restart_count() == history.restart_count() &&
             history.HasReached({branch, earlier.position()}))
@@ -144,9 +144,9 @@ Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
     for (const core::TimeSpec& time : times.value()) {
         core::Run& shot_run = *runs[shots.size()];
         const raft::sim::EventId previous =
-            shots.empty() ? 0 : shots.back().run->cluster().last_event();
+            shots.empty() ? 0 : shots.back().run().cluster().last_event();
         const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
-        Shot& shot = shots.emplace_back(shot_run, options, language);
+        Shot& shot = shots.emplace_back(SourceOf(shot_run), options, language);
         shot.earlier_cluster = earlier_cluster;
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
@@ -167,7 +167,7 @@ Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
                            : "(" + letter + ") " + name;
     }
     if (shots.empty()) {
-        shots.emplace_back(run, options, language).annotations =
+        shots.emplace_back(SourceOf(run), options, language).annotations =
             run.lesson().lesson_runner().active() ? AnnotationsHere(run)
                                                   : AnnotationsBefore(script, "");
         return shots;
@@ -176,7 +176,7 @@ Result<std::vector<Shot>> ShotsOf(core::Run& run, const FigureOptions& options,
     if (std::ranges::any_of(shots, [](const Shot& shot) {
             return shot.settings.hides_commands && !shot.annotations.empty();
         })) {
-        for (Shot& shot : shots) shot.earlier_cluster = &shot.run->cluster();
+        for (Shot& shot : shots) shot.earlier_cluster = &shot.run().cluster();
     }
     // The annotations of the last page may be false at the chosen time.
     for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))

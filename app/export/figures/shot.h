@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/core/runs/run.h"
@@ -20,11 +22,20 @@ namespace views = render::views;
 
 using views::FigureOptions;
 
+// Returns a run that stands at some time. It may be valid only until another one is called.
+using RunSource = std::function<core::Run&()>;
+// REQUIRES: `run` outlives the result.
+[[nodiscard]] inline RunSource SourceOf(core::Run& run) {
+    return [&run]() -> core::Run& { return run; };
+}
+[[nodiscard]] inline RunSource SourceOf(std::shared_ptr<core::Run> run) {
+    return [run = std::move(run)]() -> core::Run& { return *run; };
+}
+
 struct Shot {
-    // REQUIRES: `at` is positioned at that time.
-    Shot(core::Run& at, const FigureOptions& options, raft::Language language)
-        : run(&at),
-          settings(core::FigureSettingsHere(at, language)),
+    Shot(RunSource at, const FigureOptions& options, raft::Language language)
+        : run(std::move(at)),
+          settings(core::FigureSettingsHere(run(), language)),
           views(options.views),
           hidden_parts(options.hidden_parts) {
         for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
@@ -37,7 +48,7 @@ struct Shot {
         return std::ranges::count(views, view) > 0;
     }
 
-    core::Run* run;
+    RunSource run;
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
@@ -62,11 +73,11 @@ struct Shot {
     const core::AnnotationLines& lines);
 
 // Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
-// go back in time, or start another cluster. REQUIRES: all runs are of one script.
+// go back in time, or start another cluster. REQUIRES: all runs are of one script, and stay valid.
 [[nodiscard]] const raft::sim::Cluster* EarlierClusterOf(core::Run& run,
                                                          const std::vector<Shot>& shots);
 
-// Returns the limits for each of `run_count` runs that exist at once, as one does for each slide.
+// Returns the limits for each of `run_count` runs that exist at once.
 [[nodiscard]] raft::sim::HistoryLimits LimitsForOneOf(std::size_t run_count);
 
 using Runs = std::vector<std::unique_ptr<core::Run>>;

@@ -45,8 +45,9 @@ std::size_t LastNumberOf(const Deck& deck) {
 }
 
 // Repeats the last slide, that of `step`, with its right choices marked. As in Present mode, it
-// keeps its number. REQUIRES: `RevealAnswer(step)` has been called.
-void RepeatWithAnswer(const SlideStep& step, SlideText& slide_text, Deck& deck) {
+// keeps its number.
+void RepeatWithAnswer(SlideStep step, SlideText& slide_text, Deck& deck) {
+    step.page = RevealAnswer(step).page;
     Slide slide = deck.slides.back();
     slide.content.choices = SlideTextsOf(step, slide_text, deck.language).choices;
     if (std::ranges::none_of(slide.content.choices, &views::SlideChoice::is_marked)) return;
@@ -63,6 +64,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
     deck.warnings.insert(deck.warnings.end(), section.warnings.begin(), section.warnings.end());
     const std::size_t section_index =
         deck.slides.empty() ? 0 : deck.slides.back().cluster_section_index + 1;
+    raft::explain::SummaryProgress summary_progress;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const std::size_t number = LastNumberOf(deck) + 1;
         Slide& slide = deck.slides.emplace_back(
@@ -75,10 +77,10 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
             slide.figure.alt_text +=
                 " " + steps[i]
                           .TranslatorFor(options.language)
-                          .Relabel(ChoicesText(steps[i].run->narration(), options.language));
-        const bool lacks_answer = LacksAnswerSlide(steps[i]);
-        slide.speaker_notes = NotesOf(steps[i], section.alt_texts[i], options.language);
-        if (lacks_answer) RepeatWithAnswer(steps[i], slide_text, deck);
+                          .Relabel(ChoicesText(steps[i].page, options.language));
+        slide.speaker_notes =
+            NotesOf(steps[i], section.alt_texts[i], summary_progress, options.language);
+        if (LacksAnswerSlide(steps[i], part)) RepeatWithAnswer(steps[i], slide_text, deck);
     }
     return Done{};
 }
@@ -102,21 +104,21 @@ Result<PartPlan> PlanPart(DeckPart part) {
 // `example` is that of the deck's last picture, and is updated.
 Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size_t slide_count,
                      raft::course::Example& example, SlideText& slide_text, Deck& deck) {
+    StepPlayer player(plan.part.script, plan.step_list, plan.step_numbers.size());
     std::vector<SlideStep> section;
     example.cluster_id = UINT64_MAX;  // No cluster is shared with the previous part.
     for (const std::size_t number : plan.step_numbers) {
         if (options.on_progress)
             options.on_progress(LastNumberOf(deck) + section.size() + 1, slide_count);
-        auto step = GoToStep(plan.part.script, plan.step_list, number, plan.step_numbers.size(),
-                             options.language);
+        auto step = GoToStep(player, number, options.language);
         if (!step.ok()) return Error{step.error()};
-        const core::Run& run = *step.value().run;
+        const core::Run& run = step.value().run();
         // A step that only asks the student for an action would be a slide without any text.
-        if (const raft::course::Narration page = run.narration();
+        if (const raft::course::Narration& page = step.value().page;
             page.requested_action && page.text.empty() && page.slide.title.empty() &&
             plan.part.step_ranges.empty() && !section.empty())
             continue;
-        if (!plan.step_list.has_pages || run.narration().example.number > 0) {
+        if (!plan.step_list.has_pages || step.value().page.example.number > 0) {
             using Change = raft::course::Example::Change;
             const bool is_later = example.cursor.position <= run.history().cursor().position;
             example = example.Next(ClusterCountAt(run.script().script, step.value().end_line),
@@ -131,9 +133,10 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
             if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
                 return added;
             section.clear();
+            player.ForgetBefore(number);
         }
         section.push_back(std::move(step.value()));
-        if (auto solution = SolutionOf(section.back(), options.language))
+        if (auto solution = SolutionOf(player, section.back(), options.language))
             section.push_back(std::move(*solution));
     }
     const core::LoadedScript& script = plan.part.script;

@@ -45,11 +45,11 @@ std::vector<views::HitArea> HitAreasOf(const views::PanelReport& panel) {
     return areas;
 }
 
-Shot SlideShot(core::Run& run, const FigureOptions& options, raft::Language language) {
+Shot SlideShot(const RunSource& run, const FigureOptions& options, raft::Language language) {
     Shot shot(run, options, language);
     shot.is_slide = true;
     // A slide has the fields only in a lesson, or if its script selects them.
-    shot.allows_fields = shot.settings.has_explicit_fields || run.lesson().InLesson();
+    shot.allows_fields = shot.settings.has_explicit_fields || run().lesson().InLesson();
     return shot;
 }
 
@@ -58,14 +58,11 @@ std::vector<Shot> SlideShots(const std::vector<FigureStep>& steps, const FigureO
     std::vector<Shot> shots;
     for (const FigureStep& step : steps) {
         const raft::sim::Cluster* const earlier_cluster =
-            step.is_panel ? EarlierClusterOf(*step.run, shots) : nullptr;
-        Shot& shot = shots.emplace_back(SlideShot(*step.run, options, language));
+            step.is_panel ? EarlierClusterOf(step.run(), shots) : nullptr;
+        Shot& shot = shots.emplace_back(SlideShot(step.run, options, language));
         shot.earlier_cluster = earlier_cluster;
         shot.folds_logs = step.folds_logs;
-        for (std::size_t i = step.first_line; i < step.end_line; ++i) {
-            const raft::sim::Script::Line& line = step.run->script().script.lines[i];
-            if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
-        }
+        shot.annotations = step.annotations;
         const auto points_at_message = [](const raft::sim::Annotation* note) {
             return note->targets.message_filter || note->arrow_targets.message_filter;
         };
@@ -92,14 +89,14 @@ SlideMeasures MeasureSlides(PanelDrawer& drawer, std::span<const Shot> shots, Ve
     if (first.Has(views::ViewById("logs")))
         columns = drawer.MeasureLogs(shots, {.slide_size = first.folds_logs ? Vec2{} : logs_size});
     // A side run's states are not known yet, so reserve two lines of tallies below the logs.
-    if (first.run->narration().has_left_page()) columns.tally_count = 2;
+    if (first.run().narration().has_left_page()) columns.tally_count = 2;
     if (first.Has(views::ViewById("ring")))
         columns.seating_sides =
             drawer.MeasureRings(shots, measures.cluster_size, columns).seating_sides;
     // All steps share one time axis, except in the sequence diagram, which follows the step.
     if (first.Has(views::ViewById("diagram"))) return measures;
     raft::sim::Micros last_time = 1;
-    for (const Shot& shot : shots) last_time = std::max(last_time, shot.run->history().now());
+    for (const Shot& shot : shots) last_time = std::max(last_time, shot.run().history().now());
     measures.range.to = last_time;
     return measures;
 }
@@ -107,7 +104,7 @@ SlideMeasures MeasureSlides(PanelDrawer& drawer, std::span<const Shot> shots, Ve
 Result<DrawnShot> DrawSlideViews(PanelDrawer& drawer, const Shot& shot,
                                  const SlideMeasures& measures) {
     const float width = drawer.width();
-    const bool fills_slide = !shot.run->narration().slide.view_id.empty();
+    const bool fills_slide = !shot.run().narration().slide.view_id.empty();
     ShotLayout layout{.width = width, .range = measures.range, .log_columns = measures.log_columns};
     for (const views::ViewKind view : shot.views) {
         const float height = fills_slide ? measures.cluster_size.y : HeightOf(view, shot, width);
@@ -126,8 +123,8 @@ FigureSteps::Step PictureParts(PanelDrawer& drawer, const Shot& shot, const Draw
     }
     // The ring names the bugs itself, except in a lesson or on a slide with a title.
     const bool ring_shows_bugs = shot.Has(views::ViewById("ring")) &&
-                                 !shot.run->lesson().InLesson() &&
-                                 shot.run->narration().slide.title.empty();
+                                 !shot.run().lesson().InLesson() &&
+                                 shot.run().narration().slide.title.empty();
     step.bug_banner = ring_shows_bugs ? std::make_shared<render::DisplayList>(drawer.metrics())
                                       : drawer.DrawBugBanner(shot).shapes;
     return step;
@@ -183,7 +180,7 @@ class SlidePainter {
 
   private:
     [[nodiscard]] Result<FigureSteps::Step> DrawState(core::Run& run) {
-        Shot shot = SlideShot(run, options_, drawer_.language());
+        Shot shot = SlideShot(SourceOf(run), options_, drawer_.language());
         shot.folds_logs = folds_logs_;
         shot.keeps_motion = true;
         SlideMeasures measures = measures_;

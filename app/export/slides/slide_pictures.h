@@ -8,15 +8,14 @@
 #include <vector>
 
 #include "app/export/figures/figure.h"
+#include "app/export/figures/shot.h"
 #include "render/state/figure_panel.h"
 
 namespace app::exports {
 
 struct FigureStep {
-    core::Run* run = nullptr;  // Positioned at the step.
-    // The annotations among the script lines with these indexes are drawn.
-    std::size_t first_line = 0;
-    std::size_t end_line = 0;
+    RunSource run{};
+    core::AnnotationLines annotations{};
     // If false, only the state is drawn, without the messages and the event in focus.
     bool is_about_messages = true;
     bool is_panel = false;  // Drawn beside the earlier steps, with new entries highlighted.

@@ -45,14 +45,25 @@ views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
     return ui;
 }
 
+core::AnnotationLines AnnotationsOfStep(const SlideStep& step,
+                                        const std::vector<views::ViewKind>& views) {
+    core::AnnotationLines annotations;
+    for (const raft::sim::Script::Line& line : step.lines) {
+        if (line.command.Is<raft::sim::Annotation>()) annotations.push_back(&line);
+    }
+    if (step.mark != nullptr && !core::CanDrawMark(views, *step.mark)) annotations.pop_back();
+    return annotations;
+}
+
 // Adds the pictures of the cluster to the slides of `section`, one per step.
 Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPart& part,
                                  const DeckOptions& options, SectionLayout layout,
                                  SlideText& slide_text, Section& section) {
     std::vector<FigureStep> wanted;
-    for (const SlideStep& step : steps) {
-        wanted.push_back({step.run.get(), step.first_line, step.end_line,
-                          IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const bool is_about_messages = IsAboutMessages(steps[i], i > 0 ? &steps[i - 1] : nullptr,
+                                                       i > 0 && wanted.back().is_about_messages);
+        wanted.push_back({.run = steps[i].run, .is_about_messages = is_about_messages});
     }
     views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
@@ -70,11 +81,8 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         ui.show_state_machines = steps.front().summary->shows_values;
     }
     const auto draw = [&] {
-        for (std::size_t i = 0; i < steps.size(); ++i) {
-            if (steps[i].mark != nullptr &&
-                !core::CanDrawMark(figure_options.views, *steps[i].mark))
-                wanted[i].end_line = steps[i].end_line - 1;
-        }
+        for (std::size_t i = 0; i < steps.size(); ++i)
+            wanted[i].annotations = AnnotationsOfStep(steps[i], figure_options.views);
         return DrawSlidePictures(wanted, ui, figure_options, LogsSize(figure_options, layout));
     };
     auto drawn = draw();
@@ -93,7 +101,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         drawn = draw();
     }
     if (const std::size_t end = steps.front().end_line; !drawn.ok()) {
-        return end == 0 || steps.front().run->narration().page == 0
+        return end == 0 || steps.front().page.page == 0
                    ? ErrorIn(part.script, drawn.error())
                    : ErrorIn(part.script, part.script.script.lines[end - 1], drawn.error());
     }
@@ -119,17 +127,19 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
 
 // Returns the pages before `recap` that have a picture of the same cluster: the last six at most,
 // since more would be too small to read.
-std::vector<SlideStep> StepsToRecap(const SlideStep& recap, raft::Language language) {
+std::vector<SlideStep> StepsToRecap(const SlideStep& recap, const core::LoadedScript& script,
+                                    raft::Language language) {
     constexpr std::size_t kStepsMax = 6;
-    const core::LoadedScript& script = recap.run->script();
     const auto cluster_count = ClusterCountAt(script.script, recap.end_line);
+    StepPlayer player(script, {.has_pages = true});
     std::vector<SlideStep> steps;
-    for (std::size_t page = recap.run->narration().page; page > 1 && steps.size() < kStepsMax;) {
-        auto step = StepOfPage(script, --page, language);
+    for (std::size_t page = recap.page.page; page > 1 && steps.size() < kStepsMax;) {
+        auto step = StepOfPage(player, --page, language);
         if (!step || ClusterCountAt(script.script, step->end_line) != cluster_count) break;
-        const raft::course::Narration::Slide slide = step->run->narration().slide;
-        if (slide.bullet_points.empty() && slide.view_id.empty())
-            steps.insert(steps.begin(), std::move(*step));
+        if (!step->page.slide.bullet_points.empty() || !step->page.slide.view_id.empty()) continue;
+        // Each panel is compared with the one before, so all runs must exist at once.
+        step->run = SourceOf(step->run().Copy());
+        steps.insert(steps.begin(), std::move(*step));
     }
     return steps;
 }
@@ -147,7 +157,7 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     const float pitch = (size.x + kGap) / static_cast<float>(steps.size());
     const Vec2 room{pitch - kGap, size.y - kTitleHeight - kGap};
     std::vector<FigureStep> wanted;  // Without the annotations, for which there is no room.
-    for (const SlideStep& step : steps) wanted.push_back({.run = step.run.get(), .is_panel = true});
+    for (const SlideStep& step : steps) wanted.push_back({.run = step.run, .is_panel = true});
     const FigureOptions figure_options{.views = {views::ViewById("logs")},
                                        .hidden_parts = options.hidden_parts};
     const auto drawn = DrawSlidePictures(wanted, SlideUiState(part, options), figure_options,
@@ -161,7 +171,7 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
         const auto drawing = slide_text.NewDrawing({room.x, size.y});
         const Vec2 corner{0, kGap / 2};
         const std::string title =
-            steps[i].TranslatorFor(options.language).Say(steps[i].run->narration().slide.title);
+            steps[i].TranslatorFor(options.language).Say(steps[i].page.slide.title);
         const auto [heading, topic] = views::SplitPoint(title);
         render::DrawEllipsized(*drawing, corner + Vec2{0, kTextSize / 2}, heading,
                                {theme.accent, kTextSize, render::FontKind::kSemiBold}, room.x);
@@ -219,7 +229,7 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
                             const DeckOptions& options, SlideText& slide_text) {
     constexpr Vec2 kUprightFigureSize{800, 820};
     Section section{.alt_texts = std::vector<std::string>(steps.size())};
-    const raft::course::Narration::Slide first = steps.front().run->narration().slide;
+    const raft::course::Narration::Slide first = steps.front().page.slide;
     SectionLayout layout{.has_slide_title = !first.title.empty()};
     for (const SlideStep& step : steps)
         section.slides.push_back(SlideTextsOf(step, slide_text, options.language));
@@ -262,7 +272,8 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
     const std::vector<SlideStep> earlier_steps =
-        is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
+        is_recap ? StepsToRecap(steps.front(), part.script, options.language)
+                 : std::vector<SlideStep>();
     const auto drawn =
         earlier_steps.empty()
             ? DrawClusterPictures(steps, part, options, layout, slide_text, section)

@@ -3,8 +3,10 @@
 #include "app/export/slides/slide_show.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -93,23 +95,31 @@ class SlideShow {
         }
     };
 
-    [[nodiscard]] std::optional<SlideStep> StepAt(std::size_t number) const {
-        return StepOfPage(part_.script, number, options_.language);
+    // Returns the steps of the section with page `number`, or none if there is no such page.
+    [[nodiscard]] std::vector<SlideStep> StepsAround(std::size_t number) {
+        // The nearest section that is known to begin at or before that page.
+        std::size_t next = *std::prev(section_starts_.upper_bound(number));
+        player_.ForgetBefore(next);
+        std::vector<SlideStep> steps;
+        for (; auto step = StepOfPage(player_, next, options_.language); ++next) {
+            if (!steps.empty() && !InSameSection(steps.back(), *step, part_)) {
+                section_starts_.insert(next);
+                if (next > number) break;
+                steps.clear();
+                player_.ForgetBefore(next);
+            }
+            steps.push_back(std::move(*step));
+        }
+        return number < next ? steps : std::vector<SlideStep>();
     }
 
     // Adds the section with page `number` to `pages_`. Returns nullopt if it cannot be drawn.
     std::optional<NumberedSection> LayOutSection(std::size_t number) {
         pages_.try_emplace(number);
-        std::vector<SlideStep> steps;
-        for (auto step = StepAt(number);
-             step && (steps.empty() || InSameSection(steps.back(), *step, part_));
-             step = StepAt(number + steps.size()))
-            steps.push_back(std::move(*step));
+        if (number == 0) return std::nullopt;
+        const std::vector<SlideStep> steps = StepsAround(number);
         if (steps.empty()) return std::nullopt;
-        std::size_t first_number = number;
-        for (auto step = StepAt(number - 1); step && InSameSection(*step, steps.front(), part_);
-             step = StepAt(--first_number - 1))
-            steps.insert(steps.begin(), std::move(*step));
+        const std::size_t first_number = steps.front().page.page;
         auto drawn = DrawSection(steps, part_, options_, slide_text_);
         for (std::size_t i = 0; i < steps.size(); ++i) {
             Page& page = pages_[first_number + i];
@@ -117,7 +127,7 @@ class SlideShow {
             drawn.value().slides[i].number = first_number + i;
             page = {std::make_shared<views::SlideContent>(drawn.value().slides[i]),
                     drawn.value().composer.has_value(), drawn.value().shown_views,
-                    steps[i].run->cluster().last_event(), steps[i].run->cluster().now()};
+                    steps[i].last_event, steps[i].time};
         }
         if (!drawn.ok()) return std::nullopt;
         return NumberedSection{first_number, std::move(drawn.value())};
@@ -145,11 +155,15 @@ class SlideShow {
                                   const std::vector<views::ViewKind>& wanted_views) {
         NumberedSection side_run{
             number, {.slides = std::vector<views::SlideContent>(1)}, wanted_views};
-        auto step = StepAt(number);
+        auto step = StepOfPage(player_, number, options_.language);
         if (!step) return side_run;
-        step->run = step->run->MakeSideRun();
-        if (step->run == nullptr) return side_run;
+        const std::unique_ptr<core::Run> run = step->run().MakeSideRun();
+        if (run == nullptr) return side_run;
+        step->run = SourceOf(*run);
+        step->page = run->narration();
+        step->last_event = run->cluster().last_event();
         step->first_line = step->end_line;  // The annotations no longer apply.
+        step->lines.clear();
         DeckPart part = part_;
         part.views = wanted_views;
         auto drawn = DrawSection({&*step, 1}, part, options_, slide_text_);
@@ -160,6 +174,8 @@ class SlideShow {
     DeckPart part_;
     DeckOptions options_;
     SlideText slide_text_;
+    StepPlayer player_{part_.script, {.has_pages = true}};
+    std::set<std::size_t> section_starts_{1};
     std::map<std::size_t, Page> pages_{};  // By number.
     // Only one section can draw other states at a time, since that needs an ImGui context.
     std::optional<NumberedSection> moving_section_{};

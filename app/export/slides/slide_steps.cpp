@@ -1,21 +1,106 @@
-// Lists the steps of a script, and plays it up to them.
+// Lists the steps of a script, and reads the text and the lines of each.
 
 #include "app/export/slides/slide_steps.h"
 
 #include <algorithm>
 #include <cstdint>
+#include <span>
 #include <utility>
 
 #include "app/core/runs/export_script.h"
-#include "app/export/figures/shot.h"
 #include "raft/base/text.h"
-#include "raft/course/lessons/script_pages.h"
+#include "raft/course/challenges/challenge.h"
 #include "raft/sim/commands/history_commands.h"
-#include "raft/sim/script/command_table.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace app::exports {
 
-using raft::course::ClusterCountAt;
+namespace {
+
+SlideStep StepAt(const RunSource& run) {
+    return {.run = run,
+            .page = run().narration(),
+            .last_event = run().cluster().last_event(),
+            .time = run().history().now()};
+}
+
+RunSource SourceOfStep(StepPlayer& player, std::size_t number) {
+    return [&player, number]() -> core::Run& { return player.RunAt(number); };
+}
+
+void SetLines(SlideStep& step, std::size_t first, std::size_t end) {
+    const std::span lines = std::span(step.run().script().script.lines).first(end).subspan(first);
+    step.first_line = first;
+    step.end_line = end;
+    step.lines = {lines.begin(), lines.end()};
+}
+
+// Call once `text` and `title` are set.
+void UseServerNames(SlideStep& step, raft::Language language) {
+    step.server_names = FigureSettingsHere(step.run(), language).server_names;
+    step.text = step.TranslatorFor(language).Relabel(std::move(step.text));
+    step.title = step.TranslatorFor(language).Relabel(std::move(step.title));
+}
+
+SlideStep PageStep(StepPlayer& player, std::size_t number, raft::Language language) {
+    std::size_t first_line = 0;
+    std::optional<raft::sim::BranchId> previous_branch;
+    raft::sim::EventId previous_event = 0;
+    if (number > 1) {
+        const core::Run& previous = player.RunAt(number - 1);
+        first_line = previous.lesson().lesson_runner().page_end_line();
+        previous_branch = previous.history().branch();
+        previous_event = previous.cluster().last_event();
+    }
+    SlideStep step = StepAt(SourceOfStep(player, number));
+    SetLines(step, first_line, step.run().lesson().lesson_runner().page_end_line());
+    step.text = step.page.text.In(language);
+    if (previous_branch == step.run().history().branch() &&
+        std::ranges::none_of(step.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
+                             &raft::sim::Script::Line::command))
+        step.previous_event = previous_event;
+    return step;
+}
+
+SlideStep BookmarkStep(StepPlayer& player, std::size_t number, raft::Language language) {
+    const core::ScriptBookmark& bookmark = player.steps().bookmarks[number - 1];
+    const auto& panel =
+        *player.script().script.lines[bookmark.line].command.As<raft::sim::SetBookmark>();
+    SlideStep step = StepAt(SourceOfStep(player, number));
+    SetLines(step, bookmark.first_line, bookmark.line);
+    step.text = (panel.caption.empty() ? panel.title : panel.caption).In(language);
+    if (step.text.empty()) step.text = bookmark.name;
+    if (!panel.caption.empty()) step.title = panel.title.In(language);
+    if (player.steps().is_edited_summary) {
+        step.summary = &player.steps().summary;
+        step.title = panel.title.In(language);
+        step.text = panel.caption.In(language);
+    }
+    return step;
+}
+
+// Returns a step of the summary or, if that has none, the end of the script.
+SlideStep SummaryOrEndStep(StepPlayer& player, std::size_t number, raft::Language language) {
+    const StepList& list = player.steps();
+    SlideStep step = StepAt(SourceOfStep(player, number));
+    // The script's own speaker notes are about its end.
+    SetLines(step, number < list.count ? player.script().script.lines.size() : 0,
+             step.run().script().script.lines.size());
+    if (list.summary.steps.empty()) {
+        // The script of a challenge is only its start.
+        if (const auto& challenge = player.script().challenge)
+            step.text = challenge->goals.front().text.In(language);
+        return step;
+    }
+    const raft::explain::SummaryStep& told = list.summary.steps[number - 1];
+    if (told.mark) step.mark = &*told.mark;
+    step.text = raft::sim::JoinSentences(told.text, told.correct_text).In(language);
+    step.summary = &list.summary;
+    step.title = told.title.In(language);
+    return step;
+}
+
+}  // namespace
 
 Error ErrorIn(const core::LoadedScript& script, const raft::LocalizedText& sentence) {
     return Error{raft::FormatText(_("{file}: {sentence}"),
@@ -71,100 +156,46 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
     return numbers;
 }
 
-Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
-                           std::size_t step_number, std::size_t run_count,
-                           raft::Language language) {
-    SlideStep step{.end_line = script.script.lines.size()};
-    if (!step_list.bookmarks.empty()) {
-        const core::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
-        step.first_line = bookmark.first_line;
-        step.end_line = bookmark.line;
-        const auto& panel =
-            *script.script.lines[bookmark.line].command.As<raft::sim::SetBookmark>();
-        step.text = (panel.caption.empty() ? panel.title : panel.caption).In(language);
-        if (step.text.empty()) step.text = bookmark.name;
-        if (!panel.caption.empty()) step.title = panel.title.In(language);
-        if (step_list.is_edited_summary) {
-            step.summary = &step_list.summary;
-            step.title = panel.title.In(language);
-            step.text = panel.caption.In(language);
-        }
-        script.script.lines.resize(step.end_line);
-    } else if (!step_list.summary.steps.empty()) {
-        const raft::explain::SummaryStep& told = step_list.summary.steps[step_number - 1];
-        const auto append = [&](const raft::sim::Command& command) {
-            script.script.lines.push_back({0, Print(command), command});
-        };
-        // The script's own speaker notes are about its end.
-        if (step_number < step_list.count) step.first_line = step.end_line;
-        append(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEvent, .event = told.last_event});
-        if (told.mark) {
-            step.mark = &*told.mark;
-            append(*step.mark);
-        }
-        step.end_line = script.script.lines.size();
-        step.text = raft::sim::JoinSentences(told.text, told.correct_text).In(language);
-        step.summary = &step_list.summary;
-        step.title = told.title.In(language);
-    }
-    step.run = std::make_shared<core::Run>(std::move(script), LimitsForOneOf(run_count));
-    core::Run& run = *step.run;
-    if (step_list.has_pages) {
-        if (step_number > 1) run.GoToPage(step_number - 1);
-        step.first_line = step_number > 1 ? run.lesson().lesson_runner().page_end_line() : 0;
-        const raft::sim::BranchId branch = run.history().branch();
-        const raft::sim::EventId event = run.cluster().last_event();
-        run.GoToPage(step_number);
-        step.end_line = run.lesson().lesson_runner().page_end_line();
-        step.text = run.narration().text.In(language);
-        const raft::sim::Script& lines = run.script().script;
-        if (step_number > 1 && branch == run.history().branch() &&
-            ClusterCountAt(lines, step.first_line) == ClusterCountAt(lines, step.end_line))
-            step.previous_event = event;
-    } else {
-        run.document().FinishScript();
-    }
-    step.UseServerNames(language);
+Result<SlideStep> GoToStep(StepPlayer& player, std::size_t number, raft::Language language) {
+    SlideStep step = player.steps().has_pages           ? PageStep(player, number, language)
+                     : player.steps().bookmarks.empty() ? SummaryOrEndStep(player, number, language)
+                                                        : BookmarkStep(player, number, language);
+    UseServerNames(step, language);
     // Keep "x = 1" on one line of the caption. A titled slide has the window's caption instead.
-    if (run.narration().slide.title.empty())
+    if (step.page.slide.title.empty())
         step.text = raft::ReplaceAll(step.text, " = ", "\u00A0=\u00A0");
-    if (!run.history().is_budget_exhausted()) return step;
-    return ErrorIn(run.script(), _("reaching these points in time takes too many events for the "
-                                   "500 MB that they share; choose fewer or earlier ones"));
+    if (!step.run().history().is_budget_exhausted()) return step;
+    return ErrorIn(player.script(), _("reaching these points in time takes too many events for the "
+                                      "500 MB that they share; choose fewer or earlier ones"));
 }
 
-std::optional<SlideStep> SolutionOf(const SlideStep& task_step, raft::Language language) {
-    const raft::course::Narration task = task_step.run->narration();
+std::optional<SlideStep> SolutionOf(StepPlayer& player, const SlideStep& task_step,
+                                    raft::Language language) {
+    const raft::course::Narration& task = task_step.page;
     if (task.state != raft::course::Narration::State::kTask || !task.slide.title.empty())
         return std::nullopt;
-    SlideStep step = task_step;
-    step.run = task_step.run->Copy();
-    // The first request begins the solution, and the second ends it.
-    step.run->lesson().NextPage();
-    step.run->lesson().NextPage();
-    const raft::course::Narration solved = step.run->narration();
-    if (!solved.solution_was_shown || solved.text.empty()) return std::nullopt;
-    step.first_line = step.end_line;
-    step.previous_event = task_step.run->cluster().last_event();
-    step.text = step.TranslatorFor(language).Say(solved.text);
+    SlideStep step = StepAt(
+        [&player, number = task.page]() -> core::Run& { return player.RunAfterSolution(number); });
+    if (!step.page.solution_was_shown || step.page.text.empty()) return std::nullopt;
+    step.first_line = step.end_line = task_step.end_line;
+    step.previous_event = task_step.last_event;
+    step.server_names = task_step.server_names;
+    step.text = step.TranslatorFor(language).Say(step.page.text);
+    step.example = task_step.example;
     step.example.change = raft::course::Example::Change::kNone;
     return step;
 }
 
-std::optional<SlideStep> StepOfPage(const core::LoadedScript& script, std::size_t number,
+std::optional<SlideStep> StepOfPage(StepPlayer& player, std::size_t number,
                                     raft::Language language) {
-    constexpr std::size_t kHistoryShare = 16;  // A section keeps a run for each slide.
-    raft::sim::HistoryLimits limits;
-    limits.max_bytes /= kHistoryShare;
-    SlideStep step{std::make_shared<core::Run>(script, limits)};
-    step.run->GoToPage(number);
-    const raft::course::Narration narration = step.run->narration();
-    if (number == 0 || narration.page != number) return std::nullopt;
-    step.first_line = step.run->lesson().lesson_runner().page_start_line();
-    step.end_line = step.run->lesson().lesson_runner().page_end_line();
-    step.text = narration.text.In(language);
-    step.example = narration.example;
-    step.UseServerNames(language);
+    if (number == 0) return std::nullopt;
+    SlideStep step = StepAt(SourceOfStep(player, number));
+    if (step.page.page != number) return std::nullopt;
+    const raft::course::LessonRunner& lesson_runner = step.run().lesson().lesson_runner();
+    SetLines(step, lesson_runner.page_start_line(), lesson_runner.page_end_line());
+    step.text = step.page.text.In(language);
+    step.example = step.page.example;
+    UseServerNames(step, language);
     return step;
 }
 

@@ -1,34 +1,30 @@
-// The steps of a script that become slides, each with a run that stands at it.
+// The steps of a script that become slides.
 #pragma once
 
 #include <cstddef>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "app/core/runs/run.h"
 #include "app/core/runs/time_spec.h"
+#include "app/export/figures/shot.h"
 #include "app/export/slides/deck.h"
+#include "app/export/slides/step_player.h"
 #include "raft/explain/events/describe.h"
 #include "raft/explain/summary/summary.h"
 #include "raft/sim/commands/figure_commands.h"
 
 namespace app::exports {
 
-struct StepList {
-    bool has_pages = false;
-    std::vector<core::ScriptBookmark> bookmarks{};  // Empty if there are pages.
-    raft::explain::Summary summary{};  // Has no steps if there are pages, bookmarks or annotations.
-    bool is_edited_summary = false;    // The bookmarks take the place of the steps of `summary`.
-    std::size_t count = 1;
-};
-
-// One step, with a run that has been run up to it.
 struct SlideStep {
-    std::shared_ptr<core::Run> run{};
+    RunSource run{};                 // See `StepPlayer::RunAt`. Prefer the next three to it.
+    raft::course::Narration page{};  // Empty unless the step is a page.
+    raft::sim::EventId last_event = 0;
+    raft::sim::Micros time = 0;
     std::size_t first_line = 0;  // Indexes of the script lines since the previous step.
     std::size_t end_line = 0;
+    std::vector<raft::sim::Script::Line> lines{};  // Those lines.
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
@@ -41,12 +37,6 @@ struct SlideStep {
     // The result must not outlive the step.
     [[nodiscard]] raft::explain::Translator TranslatorFor(raft::Language language) const {
         return raft::explain::Translator(language, false, &server_names);
-    }
-    // Call once `run`, `text` and `title` are set.
-    void UseServerNames(raft::Language language) {
-        server_names = FigureSettingsHere(*run, language).server_names;
-        text = TranslatorFor(language).Relabel(std::move(text));
-        title = TranslatorFor(language).Relabel(std::move(title));
     }
 };
 
@@ -61,18 +51,19 @@ struct SlideStep {
 // Returns the numbers of the steps to draw, in order.
 [[nodiscard]] Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t count);
 
-// Plays a new run up to step `step_number`, with 1 / `run_count` of the usual history limit.
-[[nodiscard]] Result<SlideStep> GoToStep(core::LoadedScript script, const StepList& step_list,
-                                         std::size_t step_number, std::size_t run_count,
+// REQUIRES, for the next three: `player` outlives the result.
+
+[[nodiscard]] Result<SlideStep> GoToStep(StepPlayer& player, std::size_t number,
                                          raft::Language language);
 
 // Returns the step that shows the result of the task of `task_step`, with its explanation. Returns
 // nullopt if there is no task, or no explanation. Titled slides keep their numbers, so get none.
-[[nodiscard]] std::optional<SlideStep> SolutionOf(const SlideStep& task_step,
+[[nodiscard]] std::optional<SlideStep> SolutionOf(StepPlayer& player, const SlideStep& task_step,
                                                   raft::Language language);
 
-// Returns nullopt if the script has no such page.
-[[nodiscard]] std::optional<SlideStep> StepOfPage(const core::LoadedScript& script,
-                                                  std::size_t number, raft::Language language);
+// Returns the page as the window shows it, or nullopt if the script has no such page. REQUIRES: the
+// steps of `player` are pages.
+[[nodiscard]] std::optional<SlideStep> StepOfPage(StepPlayer& player, std::size_t number,
+                                                  raft::Language language);
 
 }  // namespace app::exports

@@ -46,7 +46,7 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
         IsBuiltinScenario(script) && !IsAbout(script, ScreenPart::kLogs);
     const auto has_logs = [&](const SlideStep& step) {
         return StepShows(step, ScreenPart::kLogs) &&
-               std::ranges::any_of(step.run->cluster().servers(), [&](const auto& server) {
+               std::ranges::any_of(step.run().cluster().servers(), [&](const auto& server) {
                    const raft::Log& log = server.node().log();
                    const bool has_only_noop =
                        log.first_index() == 1 && log.last_index() == 1 && log.At(1).is_noop();
@@ -64,7 +64,7 @@ std::vector<views::ViewKind> OwnViews(const SlideStep& step, const DeckPart& par
     constexpr views::ViewKind kRing = views::ViewById("ring");
     constexpr views::ViewKind kLogs = views::ViewById("logs");
     if (!part.views.empty()) return part.views;
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     if (const auto named_view = views::FindViewById(page.slide.view_id)) return {*named_view};
     const auto shows = [&](ScreenPart wanted) {
         return page.visible_parts && std::ranges::count(*page.visible_parts, wanted) > 0;
@@ -85,16 +85,16 @@ std::vector<views::ViewKind> OwnViews(const SlideStep& step, const DeckPart& par
 // Returns whether the choices on the slide of `step`, a question or its answer, must not take room
 // from the slides around it. A single view has room to spare, and stays in place for the answer.
 bool NeedsOwnLayout(const SlideStep& step, const DeckPart& part) {
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     if (page.slide.title.empty()) return false;
     const bool has_choices = !page.choices.empty() || !page.judged_answer.choices.empty();
-    return LacksAnswerSlide(step) || (has_choices && OwnViews(step, part).size() != 1);
+    return LacksAnswerSlide(step, part) || (has_choices && OwnViews(step, part).size() != 1);
 }
 
 }  // namespace
 
 bool StepShows(const SlideStep& step, ScreenPart part) {
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     return !HasLessonLayout(page.kind) || !page.visible_parts || page.played_server ||
            std::ranges::count(*page.visible_parts, part) > 0;
 }
@@ -106,7 +106,7 @@ bool NeedsFolding(std::span<const SlideStep> steps) {
     };
     return std::ranges::any_of(steps, [&](const SlideStep& step) {
         return step.summary != nullptr &&
-               std::ranges::any_of(step.run->cluster().servers(), has_long_log);
+               std::ranges::any_of(step.run().cluster().servers(), has_long_log);
     });
 }
 
@@ -117,7 +117,7 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     if (options.views.empty()) options.views = DefaultViews(steps, part.script);
     // The views lay themselves out for this printed width, and are then enlarged.
     options.width_mm = options.views.size() > 1 ? 106 : 220;
-    if (has_slide_title && steps.front().run->narration().visible_parts) return options;
+    if (has_slide_title && steps.front().page.visible_parts) return options;
     // A lesson chooses its own marks. Elsewhere, some are shown only where they are the topic.
     const raft::explain::Summary* const summary = steps.front().summary;
     if (!HasLessonLayout(part.script.kind) && !IsAbout(part.script, ScreenPart::kProgress) &&
@@ -128,34 +128,33 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     return options;
 }
 
-bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
+bool IsAboutMessages(const SlideStep& step, const SlideStep* previous, bool was_about_messages) {
     using namespace raft::explain::facts;
     if (step.summary != nullptr) return step.summary->shows_messages;
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     if (HasLessonLayout(page.kind) || !page.slide.title.empty() || !page.prompt.empty())
         return true;
-    raft::explain::BranchMilestones milestones;
-    milestones.Update(step.run->history(), step.run->document().recent_events());
+    core::Document& document = step.run().document();
+    raft::explain::BranchMilestones& milestones = document.feed().milestones();
+    milestones.Update(document.history(), document.recent_events());
     if (milestones.past().empty()) return true;
     const raft::explain::Fact& latest = milestones.past().back();
-    if (latest.event <= step.previous_event) {
-        return previous == nullptr || previous->is_about_messages ||
-               previous->run->history().now() != step.run->history().now();
-    }
+    if (latest.event <= step.previous_event)
+        return previous == nullptr || was_about_messages || previous->time != step.time;
     return latest.Is<Requested, Campaigned, VoteDenied>() || latest.Is(Acted::Kind::kMessageFault);
 }
 
-bool LacksAnswerSlide(const SlideStep& step) {
-    const raft::course::Narration page = step.run->narration();
+bool LacksAnswerSlide(const SlideStep& step, const DeckPart& part) {
+    const raft::course::Narration& page = step.page;
     return !page.slide.title.empty() && !page.choices.empty() &&
-           !raft::course::ExplainedNext(step.run->script().script, step.end_line);
+           !raft::course::ExplainedNext(part.script.script, step.end_line);
 }
 
 bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckPart& part) {
     if (next.summary != nullptr) return true;
     const auto& lines = part.script.script.lines;
     const auto [first, end] = std::minmax(previous.end_line, next.end_line);
-    const bool has_slide_title = !next.run->narration().slide.title.empty();
+    const bool has_slide_title = !next.page.slide.title.empty();
     for (std::size_t i = first; i < end; ++i) {
         const raft::sim::Command& command = lines[i].command;
         if (command.Is<raft::sim::MakeCluster>()) return false;
@@ -163,11 +162,11 @@ bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckP
             return false;
     }
     const auto is_text_slide = [](const SlideStep& step) {
-        return !step.run->narration().slide.bullet_points.empty();
+        return !step.page.slide.bullet_points.empty();
     };
     return is_text_slide(previous) == is_text_slide(next) &&
            NeedsOwnLayout(previous, part) == NeedsOwnLayout(next, part) &&
-           previous.run->narration().slide.view_id == next.run->narration().slide.view_id &&
+           previous.page.slide.view_id == next.page.slide.view_id &&
            OwnViews(previous, part) == OwnViews(next, part);
 }
 

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "app/export/slides/deck.h"
-#include "app/export/slides/slide_pictures.h"
 #include "app/export/slides/slide_steps.h"
 
 namespace app::exports {
@@ -20,11 +19,13 @@ namespace app::exports {
                                             bool has_slide_title, const DeckOptions& deck);
 
 // A step is about its messages until they have had a result, such as an election or a commit. A
-// lesson or a slide with a title chooses its own marks. `previous` is the step before, or null.
-[[nodiscard]] bool IsAboutMessages(const SlideStep& step, const FigureStep* previous);
+// lesson or a slide with a title chooses its own marks. `previous` is the step before, or null, and
+// `was_about_messages` the result for it.
+[[nodiscard]] bool IsAboutMessages(const SlideStep& step, const SlideStep* previous,
+                                   bool was_about_messages);
 
 // Returns whether `step` lists the choices of a question, and the next step is not its answer.
-[[nodiscard]] bool LacksAnswerSlide(const SlideStep& step);
+[[nodiscard]] bool LacksAnswerSlide(const SlideStep& step, const DeckPart& part);
 
 // Returns whether two steps can share a layout: they show the same cluster in the same way.
 [[nodiscard]] bool InSameSection(const SlideStep& previous, const SlideStep& next,

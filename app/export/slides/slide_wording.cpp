@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <memory>
 #include <string_view>
 
 #include "raft/base/text.h"
@@ -28,7 +29,7 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     std::vector<std::string> caption;
     std::size_t free_lines = kLinesMax;
     const auto add = [&](const std::string& text) {
@@ -57,41 +58,32 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
 }
 
 // Summarizes what has happened since the previous step.
-std::string EventsText(const SlideStep& step, raft::Language language) {
+std::string EventsText(const SlideStep& step, raft::explain::SummaryProgress& progress,
+                       raft::Language language) {
     if (!step.previous_event) return "";
-    raft::sim::History& history = step.run->history();
+    const raft::explain::Summary summary =
+        raft::explain::Summarize(step.run().history(), *step.previous_event, step.last_event, {},
+                                 raft::explain::kSummaryStepsMax, &progress);
     raft::LocalizedText events;
-    for (const raft::explain::SummaryStep& part :
-         raft::explain::Summarize(history, *step.previous_event, history.cluster().last_event())
-             .steps)
+    for (const raft::explain::SummaryStep& part : summary.steps)
         events = raft::sim::JoinSentences(events, part.text);
     if (events.empty()) return "";
     return raft::FormatText(_("Main events of this step: {events}"), {{"events", events}})
         .In(language);
 }
 
-// Returns the answer to the step's question or the solution of its task; "" if there is none. This
-// moves the run past the step.
-std::string RevealAnswer(const SlideStep& step, raft::Language language) {
-    using State = raft::course::Narration::State;
-    const raft::course::Narration page = step.run->narration();
+// Returns the answer to the step's question or the solution of its task; "" if there is none.
+std::string AnswerText(const SlideStep& step, raft::Language language) {
     std::string answer;
-    if (page.state == State::kTask) {
+    if (step.page.state == raft::course::Narration::State::kTask) {
         raft::LocalizedText actions;
-        for (const raft::sim::Command& command : page.solution) {
+        for (const raft::sim::Command& command : step.page.solution) {
             if (KindOf(command) != raft::sim::CommandKind::kAction) continue;
             actions = raft::sim::JoinSentences(actions, raft::explain::SentenceOf(command));
         }
         answer = actions.In(language);
-    } else if (page.state == State::kQuestion && !page.answer_chooses_rule && !page.asks_for_step) {
-        // Without a slide title, the first request only closes the vote.
-        core::LessonPlayer& lesson = step.run->lesson();
-        lesson.NextPage();
-        answer = lesson.lesson_runner().judged_answer().correct_answer.In(language);
-        if (answer.empty()) {
-            lesson.NextPage();
-            answer = step.run->narration().judged_answer.correct_answer.In(language);
-        }
+    } else {
+        answer = RevealAnswer(step).answer.In(language);
     }
     if (answer.empty()) return "";
     return raft::FormatText(_("Answer: {answer}"), {{"answer", raft::LocalizedText(answer)}})
@@ -114,11 +106,11 @@ std::string ChoicesText(const raft::course::Narration& page, raft::Language lang
 
 views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_text,
                                  raft::Language language) {
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     if (!page.slide.title.empty()) return views::SlideContentOf(page, step.TranslatorFor(language));
     // A script's title, such as "Replicated is not committed", could answer a question.
     const raft::LocalizedText title =
-        page.is_open_question ? _("Question") : step.run->script().title;
+        page.is_open_question ? _("Question") : step.run().script().title;
     views::SlideContent slide{.title = title.In(language),
                               .caption = CaptionOf(step, slide_text, language)};
     if (!step.title.empty()) slide.title = step.title;
@@ -129,21 +121,36 @@ views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_t
     return slide;
 }
 
+AnsweredPage RevealAnswer(const SlideStep& step) {
+    const raft::course::Narration& page = step.page;
+    if (page.state != raft::course::Narration::State::kQuestion || page.answer_chooses_rule ||
+        page.asks_for_step)
+        return {page};
+    const std::unique_ptr<core::Run> run = step.run().Copy();
+    run->lesson().NextPage();
+    const raft::LocalizedText answer = run->lesson().lesson_runner().judged_answer().correct_answer;
+    if (!answer.empty()) return {run->narration(), answer};
+    // Without a slide title, the first request only closes the vote.
+    run->lesson().NextPage();
+    return {run->narration(), run->narration().judged_answer.correct_answer};
+}
+
 std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state_description,
+                                 raft::explain::SummaryProgress& progress,
                                  raft::Language language) {
-    const raft::course::Narration page = step.run->narration();
+    const raft::course::Narration& page = step.page;
     const raft::explain::Translator translator = step.TranslatorFor(language);
     std::vector<std::string> notes{step.text, translator.Say(page.prompt),
                                    translator.Relabel(ChoicesText(page, language))};
     std::vector<std::string> speaker_notes;
-    const auto& lines = step.run->script().script.lines;
-    for (std::size_t i = step.first_line; i < step.end_line; ++i) {
-        if (const auto* const note = lines[i].command.As<raft::sim::SpeakerNote>())
+    for (const raft::sim::Script::Line& line : step.lines) {
+        if (const auto* const note = line.command.As<raft::sim::SpeakerNote>())
             speaker_notes.push_back(translator.Say(note->text));
     }
     if (speaker_notes.empty() && page.slide.bullet_points.empty())
-        speaker_notes = {translator.Relabel(EventsText(step, language)), state_description};
-    notes.push_back(translator.Relabel(RevealAnswer(step, language)));
+        speaker_notes = {translator.Relabel(EventsText(step, progress, language)),
+                         state_description};
+    notes.push_back(translator.Relabel(AnswerText(step, language)));
     notes.insert(notes.end(), speaker_notes.begin(), speaker_notes.end());
     std::erase(notes, "");
     return notes;

@@ -17,9 +17,17 @@ namespace app::exports {
 [[nodiscard]] views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_text,
                                                raft::Language language);
 
-// REQUIRES: the step has been drawn, because this advances its run.
+struct AnsweredPage {
+    raft::course::Narration page{};
+    raft::LocalizedText answer{};  // Empty if there is no question with a right answer.
+};
+// Returns the step's page as it is once the answer to its question has been revealed.
+[[nodiscard]] AnsweredPage RevealAnswer(const SlideStep& step);
+
+// Returns the speaker notes. `progress` is passed to `Summarize`.
 [[nodiscard]] std::vector<std::string> NotesOf(const SlideStep& step,
                                                const std::string& state_description,
+                                               raft::explain::SummaryProgress& progress,
                                                raft::Language language);
 
 }  // namespace app::exports

@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
@@ -84,9 +85,9 @@ std::multimap<std::string, std::string> NamePositions(const exports::Slide& slid
     return positions;
 }
 
-// Checks the first two places at which each server is named: in the cluster and before its log.
-// `cluster` and `logs` select which of the two.
-void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
+// Returns which of the first two places at which a server is named move within a section: "ring"
+// for that in the cluster, and "rows" for that before its log.
+std::set<std::string> WhatMoves(const exports::Deck& deck) {
     std::map<std::tuple<std::size_t, std::string, int, bool>, std::set<std::string>> seen;
     for (const exports::Slide& slide : deck.slides) {
         if (!slide.content.bullet_points.empty()) continue;
@@ -96,56 +97,92 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
         const bool has_terms = Has(svg, ">term ") || Has(svg, ">任期 ");
         for (const auto& [name, position] : NamePositions(slide)) {
             const int time = times[name]++;
-            if ((time == 0 && cluster) || (time == 1 && logs))
+            if (time < 2)
                 seen[{slide.cluster_section_index, name, time, has_terms}].insert(position);
         }
         const render::Rect drawn = slide.figure.drawing->Bounds();
         CHECK(drawn == slide.figure.drawing->area());
     }
+    std::set<std::string> moving;
     for (const auto& [key, positions] : seen) {
-        const std::string where =
-            std::get<1>(key) + "\n" + Joined({positions.begin(), positions.end()});
-        CAPTURE(where);
-        CHECK(positions.size() == 1);
+        if (positions.size() > 1) moving.insert(std::get<2>(key) == 0 ? "ring" : "rows");
     }
+    return moving;
+}
+
+struct KnownMove {
+    std::string id{};
+    std::string place{};  // As in `WhatMoves`.
+    std::optional<Language> only_in{};
+};
+
+// The decks in which servers move. Each must still do so, so that this list can only shrink.
+const KnownMove kKnownMoves[] = {
+    // The ring widens for a server that did not exist before.
+    {"missing-snapshot", "ring"},
+    // A partition makes two servers change places, so that each side is together.
+    {"lesson-03-terms", "ring"},
+    // No single layout has room for the clients' cards of every step.
+    {"linearizability", "ring"},
+    {"read-index", "ring", kChinese},
+    // The cards of the disks name servers too, and push the servers aside.
+    {"lecture-1", "ring"},
+    {"lesson-14-persistent-state", "rows"},
+    {"bug-answer-before-disk", "rows"},
+    // The Clients view names a server at each request.
+    {"follower-lease", "rows"},
+    {"leader-lease", "rows"},
+    {"bug-lease-without-drift-bound", "rows"},
+    // In the Membership view, a server moves when its configuration changes.
+    {"interrupted-change", "rows"},
+    {"joint-consensus", "rows"},
+    {"learners", "rows"},
+    {"remove-the-leader", "rows"},
+    {"removed-server", "rows"},
+    {"removed-server-ignored", "rows"},
+    {"single-server-change", "rows"},
+    {"symptom-added-before-removing", "rows"},
+    {"symptom-added-second", "rows"},
+    {"two-majorities", "rows"},
+    {"unknown-candidate", "rows"},
+    {"bug-change-before-commit", "rows"},
+    {"bug-last-voter-keeps-term", "rows"},
+    {"bug-leave-at-once", "rows"},
+    {"bug-overlapping-changes", "rows"},
+    {"bug-removed-never-campaigns", "rows"},
+    {"bug-switch-at-once", "rows"},
+};
+
+std::set<std::string> KnownMovesOf(const std::string& id, Language language) {
+    std::set<std::string> places;
+    for (const KnownMove& move : kKnownMoves) {
+        if (move.id == id && move.only_in.value_or(language) == language) places.insert(move.place);
+    }
+    return places;
 }
 
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
     // Logs that grow, new members, snapshots, long logs, a lesson, a forgotten term, a single
-    // command and a request for a vote.
+    // command, a request for a vote and a challenge.
     const std::set<std::string> sample{"figure-8",         "single-server-change",
                                        "snapshot",         "replication",
                                        "log-repair-naive", "lesson-04-log-replication",
                                        "omitted-rules",    "bug-continue-after-failed-write",
-                                       "transfer"};
+                                       "transfer",         "challenge-majority"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
+    for (const KnownMove& move : kKnownMoves) CHECK_MESSAGE(core::FindScenario(move.id), move.id);
     for (const core::Scenario& scenario : core::Scenarios()) {
-        if (!full && !sample.contains(scenario.id)) continue;
         for (const Language language : {Language::kEnglish, kChinese}) {
+            const std::set<std::string> known_moves = KnownMovesOf(scenario.id, language);
+            if (!full && !sample.contains(scenario.id) && known_moves.empty()) continue;
             CAPTURE(scenario.id);
+            CAPTURE(language == kChinese);
             const exports::DeckPart part = Builtin(scenario.id);
             const exports::Deck deck = DeckOf(part, language);
             CHECK(deck.warnings.empty());
-            // In these views, a server moves when its configuration changes or a client is added.
-            const bool rows_stay =
-                part.script.dock_view_id != "members" && part.script.dock_view_id != "clients";
-            const auto has = [&](std::string_view text) {
-                return std::ranges::any_of(part.script.script.lines,
-                                           [&](const auto& line) { return Has(line.text, text); });
-            };
-            // In these decks, no single layout has room for the clients' cards of every step.
-            const bool is_crowded = scenario.id == "linearizability" ||
-                                    (language == kChinese &&
-                                     (scenario.id == "read-index" || scenario.id == "stale-read"));
-            // The ring widens for a server that did not exist before. The last partition of the
-            // lesson on terms makes two servers change places, so that each side is together.
-            const bool ring_stays =
-                !has("add S") && !is_crowded && scenario.id != "lesson-03-terms";
-            // The cards of the disks name servers too, and push the servers aside.
-            if (!has(" disks") && !scenario.id.starts_with("lecture-"))
-                CheckNothingMoves(deck, ring_stays, rows_stay);
+            CHECK(raft::Join(WhatMoves(deck), " ") == raft::Join(known_moves, " "));
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.content.title.ends_with("…"));
                 CHECK_FALSE(slide.content.caption.empty());
@@ -155,6 +192,39 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
                         CHECK_FALSE(Has(paragraph, language == kChinese ? "试一试：" : "Try it:"));
                 }
             }
+        }
+    }
+}
+
+TEST_CASE("slides: in a long section, each slide describes the state that it has on its own") {
+    // More steps than `StepPlayer` keeps runs for, with branches, questions and tasks among them.
+    std::string pages = "cluster 3\ntimeout S1\nrun until leader S1\n";
+    std::string bookmarks = pages;
+    for (int i = 1; i <= 20; ++i) {
+        const std::string n = std::to_string(i);
+        const std::string write = "put x " + n + "\nrun 30ms\n";
+        pages +=
+            write +
+            (i % 7 == 0 ? "ask \"Is it committed?\"\nchoice \"Yes\" right\nchoice \"No\" wrong\n"
+             : i == 16
+                 ? "task \"Crash S3.\" until S3 crashed\ncrash S3\ndone says \"It is down.\"\n"
+                 : "say \"Write " + n + ".\"\n");
+        bookmarks +=
+            (i == 15 ? "goto \"at 3\"\ncrash S2\n" : "") + write + "bookmark \"at " + n + "\"\n";
+    }
+    for (const std::string& text : {pages, bookmarks}) {
+        const exports::DeckPart whole{ScriptOf(text)};
+        std::vector<exports::Slide> alone;
+        for (std::uint64_t step = 1; step <= 20; ++step) {
+            for (const exports::Slide& slide : DeckOf({whole.script, {{step, step}}}).slides)
+                alone.push_back(slide);
+        }
+        const exports::Deck deck = DeckOf(whole);
+        REQUIRE(deck.slides.size() == alone.size());
+        for (std::size_t i = 0; i < alone.size(); ++i) {
+            CAPTURE(i);
+            CHECK(deck.slides[i].figure.alt_text == alone[i].figure.alt_text);
+            CHECK(Joined(deck.slides[i].speaker_notes) == Joined(alone[i].speaker_notes));
         }
     }
 }
