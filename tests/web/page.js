@@ -1918,7 +1918,7 @@ testAll("a touch outside the start page's picture closes a server's menu", async
 testExtended('a dropped JSON trace with one file per server is opened', async () => {
   await visit();
   await run(() => {
-    const line = n => `{"at": 5, "server": ${n}, "term": 1, "role": "follower"}\n`;
+    const line = n => `{"at": ${5 * n}, "server": ${n}, "term": 1, "role": "follower"}\n`;
     const files = [1, 2, 3].map(n => new File([line(n)], `s${n}.jsonl`));
     document.dispatchEvent(Object.assign(new Event('drop'), {dataTransfer: {files}}));
   });
