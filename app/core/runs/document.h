@@ -171,6 +171,7 @@ class Document {
     [[nodiscard]] raft::sim::History& history() { return history_; }
     [[nodiscard]] const raft::sim::History& history() const { return history_; }
     [[nodiscard]] const raft::sim::HistoryLimits& limits() const { return limits_; }
+    // Valid until `Reset`, `ExtendScript` or `OnNewCluster`.
     [[nodiscard]] const LoadedScript& script() const { return *script_; }
     [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }

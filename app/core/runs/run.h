@@ -69,7 +69,7 @@ class Run {
     void Narrate(bool needs_pages = false);
     // Narrates up to `page` (from 1), or to the end, immediately. Returns the number of pages.
     std::size_t GoToPage(std::size_t page);
-    // Like `GoToPage`, but from the current page. REQUIRES: that has led to it.
+    // Like `GoToPage`, but from the current page. REQUIRES: `GoToPage` has been called.
     std::size_t ContinueToPage(std::size_t page);
     // Plays for `elapsed` microseconds of wall-clock time. REQUIRES: elapsed >= 0.
     void Advance(raft::sim::Micros elapsed);

@@ -55,16 +55,22 @@ void RepeatWithAnswer(SlideStep step, SlideText& slide_text, Deck& deck) {
     deck.slides.push_back(std::move(slide));
 }
 
+// What the sections of one part pass on, so that none has to replay the script from its start.
+struct PartProgress {
+    RecapFinder recaps;
+    raft::explain::SummaryProgress summary{};
+};
+
 // Appends the slides of steps that have the same layout.
 Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
-                        const DeckOptions& options, SlideText& slide_text, Deck& deck) {
-    const auto drawn = DrawSection(steps, part, options, slide_text);
+                        const DeckOptions& options, SlideText& slide_text, PartProgress& progress,
+                        Deck& deck) {
+    const auto drawn = DrawSection(steps, part, options, slide_text, progress.recaps);
     if (!drawn.ok()) return Error{drawn.error()};
     const Section& section = drawn.value();
     deck.warnings.insert(deck.warnings.end(), section.warnings.begin(), section.warnings.end());
     const std::size_t section_index =
         deck.slides.empty() ? 0 : deck.slides.back().cluster_section_index + 1;
-    raft::explain::SummaryProgress summary_progress;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const std::size_t number = LastNumberOf(deck) + 1;
         Slide& slide = deck.slides.emplace_back(
@@ -79,7 +85,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                           .TranslatorFor(options.language)
                           .Relabel(ChoicesText(steps[i].page, options.language));
         slide.speaker_notes =
-            NotesOf(steps[i], section.alt_texts[i], summary_progress, options.language);
+            NotesOf(steps[i], section.alt_texts[i], progress.summary, options.language);
         if (LacksAnswerSlide(steps[i], part)) RepeatWithAnswer(steps[i], slide_text, deck);
     }
     return Done{};
@@ -105,6 +111,7 @@ Result<PartPlan> PlanPart(DeckPart part) {
 Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size_t slide_count,
                      raft::course::Example& example, SlideText& slide_text, Deck& deck) {
     StepPlayer player(plan.part.script, plan.step_list, plan.step_numbers.size());
+    PartProgress progress{RecapFinder(plan.part.script)};
     std::vector<SlideStep> section;
     example.cluster_id = UINT64_MAX;  // No cluster is shared with the previous part.
     for (const std::size_t number : plan.step_numbers) {
@@ -130,10 +137,11 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
         }
         step.value().example = example;
         if (!section.empty() && !InSameSection(section.back(), step.value(), plan.part)) {
-            if (auto added = AddSection(section, plan.part, options, slide_text, deck); !added.ok())
+            if (auto added = AddSection(section, plan.part, options, slide_text, progress, deck);
+                !added.ok())
                 return added;
             section.clear();
-            player.ForgetBefore(number);
+            player.BeginSection(number);
         }
         section.push_back(std::move(step.value()));
         if (auto solution = SolutionOf(player, section.back(), options.language))
@@ -143,7 +151,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
     if (plan.part.step_ranges.empty() && core::HasSlideTitles(script.script))
         WarnOfUnusedLines(script, section.back().end_line, script.script.lines.size(), true,
                           deck.warnings);
-    return AddSection(section, plan.part, options, slide_text, deck);
+    return AddSection(section, plan.part, options, slide_text, progress, deck);
 }
 
 // Draws the notes to the right of the slide, in the largest text that fits.

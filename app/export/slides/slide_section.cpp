@@ -10,7 +10,6 @@
 #include "app/core/runs/export_script.h"
 #include "app/export/slides/slide_views.h"
 #include "app/export/slides/slide_wording.h"
-#include "raft/course/lessons/script_pages.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/course/course.h"
 #include "render/state/view_kinds.h"
@@ -19,7 +18,6 @@ namespace app::exports {
 
 namespace {
 
-using raft::course::ClusterCountAt;
 using raft::sim::ScreenPart;
 using render::Rect;
 using render::Vec2;
@@ -125,25 +123,6 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     return Done{};
 }
 
-// Returns the pages before `recap` that have a picture of the same cluster: the last six at most,
-// since more would be too small to read.
-std::vector<SlideStep> StepsToRecap(const SlideStep& recap, const core::LoadedScript& script,
-                                    raft::Language language) {
-    constexpr std::size_t kStepsMax = 6;
-    const auto cluster_count = ClusterCountAt(script.script, recap.end_line);
-    StepPlayer player(script, {.has_pages = true});
-    std::vector<SlideStep> steps;
-    for (std::size_t page = recap.page.page; page > 1 && steps.size() < kStepsMax;) {
-        auto step = StepOfPage(player, --page, language);
-        if (!step || ClusterCountAt(script.script, step->end_line) != cluster_count) break;
-        if (!step->page.slide.bullet_points.empty() || !step->page.slide.view_id.empty()) continue;
-        // Each panel is compared with the one before, so all runs must exist at once.
-        step->run = SourceOf(step->run().Copy());
-        steps.insert(steps.begin(), std::move(*step));
-    }
-    return steps;
-}
-
 // Gives the slides of `section` the logs of `steps` side by side, each below its slide's title, in
 // a picture of `size` pixels. REQUIRES: `steps` is not empty.
 Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
@@ -226,7 +205,8 @@ void WarnOfUnusedLines(const core::LoadedScript& script, std::size_t first, std:
 }
 
 Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
-                            const DeckOptions& options, SlideText& slide_text) {
+                            const DeckOptions& options, SlideText& slide_text,
+                            RecapFinder& recaps) {
     constexpr Vec2 kUprightFigureSize{800, 820};
     Section section{.alt_texts = std::vector<std::string>(steps.size())};
     const raft::course::Narration::Slide first = steps.front().page.slide;
@@ -272,8 +252,7 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
     const std::vector<SlideStep> earlier_steps =
-        is_recap ? StepsToRecap(steps.front(), part.script, options.language)
-                 : std::vector<SlideStep>();
+        is_recap ? recaps.StepsBefore(steps.front(), options.language) : std::vector<SlideStep>();
     const auto drawn =
         earlier_steps.empty()
             ? DrawClusterPictures(steps, part, options, layout, slide_text, section)

@@ -24,7 +24,8 @@ struct Section {
 
 // REQUIRES: `steps` is not empty, and all of them have the same layout.
 [[nodiscard]] Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& part,
-                                          const DeckOptions& options, SlideText& slide_text);
+                                          const DeckOptions& options, SlideText& slide_text,
+                                          RecapFinder& recaps);
 
 [[nodiscard]] render::Rect FigureBoxOf(const views::SlideContent& slide);
 

@@ -99,14 +99,14 @@ class SlideShow {
     [[nodiscard]] std::vector<SlideStep> StepsAround(std::size_t number) {
         // The nearest section that is known to begin at or before that page.
         std::size_t next = *std::prev(section_starts_.upper_bound(number));
-        player_.ForgetBefore(next);
+        player_.BeginSection(next);
         std::vector<SlideStep> steps;
         for (; auto step = StepOfPage(player_, next, options_.language); ++next) {
             if (!steps.empty() && !InSameSection(steps.back(), *step, part_)) {
                 section_starts_.insert(next);
                 if (next > number) break;
                 steps.clear();
-                player_.ForgetBefore(next);
+                player_.BeginSection(next);
             }
             steps.push_back(std::move(*step));
         }
@@ -120,7 +120,7 @@ class SlideShow {
         const std::vector<SlideStep> steps = StepsAround(number);
         if (steps.empty()) return std::nullopt;
         const std::size_t first_number = steps.front().page.page;
-        auto drawn = DrawSection(steps, part_, options_, slide_text_);
+        auto drawn = DrawSection(steps, part_, options_, slide_text_, recaps_);
         for (std::size_t i = 0; i < steps.size(); ++i) {
             Page& page = pages_[first_number + i];
             if (!drawn.ok()) continue;
@@ -166,7 +166,7 @@ class SlideShow {
         step->lines.clear();
         DeckPart part = part_;
         part.views = wanted_views;
-        auto drawn = DrawSection({&*step, 1}, part, options_, slide_text_);
+        auto drawn = DrawSection({&*step, 1}, part, options_, slide_text_, recaps_);
         if (drawn.ok()) side_run.section = std::move(drawn.value());
         return side_run;
     }
@@ -175,6 +175,7 @@ class SlideShow {
     DeckOptions options_;
     SlideText slide_text_;
     StepPlayer player_{part_.script, {.has_pages = true}};
+    RecapFinder recaps_{part_.script};
     std::set<std::size_t> section_starts_{1};
     std::map<std::size_t, Page> pages_{};  // By number.
     // Only one section can draw other states at a time, since that needs an ImGui context.

@@ -10,6 +10,7 @@
 #include "app/core/runs/export_script.h"
 #include "raft/base/text.h"
 #include "raft/course/challenges/challenge.h"
+#include "raft/course/lessons/example.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 
@@ -42,23 +43,29 @@ void UseServerNames(SlideStep& step, raft::Language language) {
     step.title = step.TranslatorFor(language).Relabel(std::move(step.title));
 }
 
-SlideStep PageStep(StepPlayer& player, std::size_t number, raft::Language language) {
-    std::size_t first_line = 0;
-    std::optional<raft::sim::BranchId> previous_branch;
-    raft::sim::EventId previous_event = 0;
-    if (number > 1) {
-        const core::Run& previous = player.RunAt(number - 1);
-        first_line = previous.lesson().lesson_runner().page_end_line();
-        previous_branch = previous.history().branch();
-        previous_event = previous.cluster().last_event();
-    }
+// Where the page before a step has ended.
+struct PreviousPage {
+    std::size_t end_line = 0;
+    std::optional<raft::sim::BranchId> branch{};  // Nullopt if there is no such page.
+    raft::sim::EventId last_event = 0;
+};
+
+PreviousPage PageBefore(StepPlayer& player, std::size_t number) {
+    if (!player.steps().has_pages || number == 1) return {};
+    const core::Run& run = player.RunAt(number - 1);
+    return {run.lesson().lesson_runner().page_end_line(), run.history().branch(),
+            run.cluster().last_event()};
+}
+
+SlideStep PageStep(StepPlayer& player, std::size_t number, const PreviousPage& previous,
+                   raft::Language language) {
     SlideStep step = StepAt(SourceOfStep(player, number));
-    SetLines(step, first_line, step.run().lesson().lesson_runner().page_end_line());
+    SetLines(step, previous.end_line, step.run().lesson().lesson_runner().page_end_line());
     step.text = step.page.text.In(language);
-    if (previous_branch == step.run().history().branch() &&
+    if (previous.branch == step.run().history().branch() &&
         std::ranges::none_of(step.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
                              &raft::sim::Script::Line::command))
-        step.previous_event = previous_event;
+        step.previous_event = previous.last_event;
     return step;
 }
 
@@ -157,16 +164,24 @@ Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t c
 }
 
 Result<SlideStep> GoToStep(StepPlayer& player, std::size_t number, raft::Language language) {
-    SlideStep step = player.steps().has_pages           ? PageStep(player, number, language)
+    const PreviousPage previous = PageBefore(player, number);
+    // The script has passed `ListSteps`, but with more memory.
+    const core::Run& run = player.RunAt(number);
+    if (run.history().is_budget_exhausted()) {
+        return ErrorIn(player.script(),
+                       _("reaching these points in time takes too many events for the "
+                         "500 MB that they share; choose fewer or earlier ones"));
+    }
+    if (const auto& problem = run.document().script_problem())
+        return ErrorIn(player.script(), problem->message);
+    SlideStep step = player.steps().has_pages ? PageStep(player, number, previous, language)
                      : player.steps().bookmarks.empty() ? SummaryOrEndStep(player, number, language)
                                                         : BookmarkStep(player, number, language);
     UseServerNames(step, language);
     // Keep "x = 1" on one line of the caption. A titled slide has the window's caption instead.
     if (step.page.slide.title.empty())
         step.text = raft::ReplaceAll(step.text, " = ", "\u00A0=\u00A0");
-    if (!step.run().history().is_budget_exhausted()) return step;
-    return ErrorIn(player.script(), _("reaching these points in time takes too many events for the "
-                                      "500 MB that they share; choose fewer or earlier ones"));
+    return step;
 }
 
 std::optional<SlideStep> SolutionOf(StepPlayer& player, const SlideStep& task_step,
@@ -197,6 +212,28 @@ std::optional<SlideStep> StepOfPage(StepPlayer& player, std::size_t number,
     step.example = step.page.example;
     UseServerNames(step, language);
     return step;
+}
+
+std::vector<SlideStep> RecapFinder::StepsBefore(const SlideStep& recap, raft::Language language) {
+    constexpr std::size_t kStepsMax = 6;
+    if (next_page_ > recap.page.page) {
+        next_page_ = 1;
+        pictures_.clear();
+    }
+    for (; next_page_ < recap.page.page; ++next_page_) {
+        auto step = StepOfPage(player_, next_page_, language);
+        if (!step || !step->page.slide.bullet_points.empty() || !step->page.slide.view_id.empty())
+            continue;
+        step->run = SourceOf(step->run().Copy());
+        if (pictures_.size() == kStepsMax) pictures_.erase(pictures_.begin());
+        pictures_.push_back(std::move(*step));
+    }
+    const raft::sim::Script& script = player_.script().script;
+    const std::size_t cluster_count = raft::course::ClusterCountAt(script, recap.end_line);
+    std::erase_if(pictures_, [&](const SlideStep& step) {
+        return raft::course::ClusterCountAt(script, step.end_line) != cluster_count;
+    });
+    return pictures_;
 }
 
 }  // namespace app::exports

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/core/runs/run.h"
@@ -18,7 +19,7 @@
 namespace app::exports {
 
 struct SlideStep {
-    RunSource run{};                 // See `StepPlayer::RunAt`. Prefer the next three to it.
+    RunSource run{};                 // See `StepPlayer::RunAt`. It can be slow, unlike `page`.
     raft::course::Narration page{};  // Empty unless the step is a page.
     raft::sim::EventId last_event = 0;
     raft::sim::Micros time = 0;
@@ -65,5 +66,22 @@ struct SlideStep {
 // steps of `player` are pages.
 [[nodiscard]] std::optional<SlideStep> StepOfPage(StepPlayer& player, std::size_t number,
                                                   raft::Language language);
+
+// Finds the pages that the recap slides of a script show. It is quickest if asked in order.
+class RecapFinder {
+  public:
+    explicit RecapFinder(core::LoadedScript script)
+        : player_(std::move(script), {.has_pages = true}) {}
+
+    // Returns the pages before `recap` that have a picture of the same cluster: the last six at
+    // most, since more would be too small to read. All their runs are valid at once.
+    [[nodiscard]] std::vector<SlideStep> StepsBefore(const SlideStep& recap,
+                                                     raft::Language language);
+
+  private:
+    StepPlayer player_;
+    std::size_t next_page_ = 1;
+    std::vector<SlideStep> pictures_{};  // The last ones before `next_page_`.
+};
 
 }  // namespace app::exports

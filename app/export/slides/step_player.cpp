@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "app/export/figures/shot.h"
+#include "raft/base/check.h"
+#include "raft/course/lessons/example.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/command_table.h"
 
@@ -29,9 +31,13 @@ StepPlayer::StepPlayer(core::LoadedScript script, StepList steps, std::size_t st
           step_count, steps_.summary.steps.empty() ? kSeparateRunsMax : kKeptRunsMax + 1))) {
     // Turning a page seeks twice, and each seek replays from a checkpoint.
     limits_.events_per_checkpoint = 256;
+    // A run keeps its earlier clusters, whose memory is limited.
+    limits_.max_checkpoint_bytes /= std::max<std::size_t>(
+        raft::course::ClusterCountAt(script_.script, script_.script.lines.size()), 1);
 }
 
 core::Run& StepPlayer::RunAt(std::size_t number) {
+    RAFT_CHECK(number > 0);
     if (const auto kept = kept_runs_.find(number); kept != kept_runs_.end()) return *kept->second;
     if (moving_.number == number) return *moving_.run;
     auto run = PlayTo(number, TakeRunBefore(number));
@@ -49,7 +55,7 @@ core::Run& StepPlayer::RunAfterSolution(std::size_t number) {
     return *solved_.run;
 }
 
-void StepPlayer::ForgetBefore(std::size_t number) {
+void StepPlayer::BeginSection(std::size_t number) {
     // A later pass over the steps from `number` on must not have to begin at the first step.
     std::unique_ptr<core::Run> first = RunAt(number).Copy();
     kept_runs_.clear();

@@ -31,13 +31,14 @@ class StepPlayer {
     [[nodiscard]] const core::LoadedScript& script() const { return script_; }
     [[nodiscard]] const StepList& steps() const { return steps_; }
 
-    // Returns a run that stands at step `number` (from 1). Its script ends there, unless the steps
-    // are pages. It is valid until a run is asked for at another step, and must not be moved.
+    // Returns a run that stands at step `number` (from 1), and must stay there. Its script ends
+    // there, unless the steps are pages. The reference is valid until the next call for another
+    // step.
     [[nodiscard]] core::Run& RunAt(std::size_t number);
     // The same for the result of the task on that page, as the author solves it.
     [[nodiscard]] core::Run& RunAfterSolution(std::size_t number);
-    // Makes room for the runs of later steps.
-    void ForgetBefore(std::size_t number);
+    // Discards the kept runs, to make room for those from step `number` on. Invalidates all runs.
+    void BeginSection(std::size_t number);
 
   private:
     struct NumberedRun {

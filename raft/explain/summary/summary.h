@@ -57,7 +57,8 @@ struct SummaryProgress {
 // repeat such an action only if they explain it. To keep the order of time, a step is split at any
 // such action before its main item (unless it follows an omission), which can exceed that limit.
 //
-// `progress` is updated. It may be null, or be from any earlier summary of the same script.
+// `progress` is updated. It may be null. REQUIRES: it is new, or was used with `history`, or with
+// another one that only the same script has advanced.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {},
                                 std::size_t steps_max = kSummaryStepsMax,

@@ -229,6 +229,14 @@ TEST_CASE("slides: in a long section, each slide describes the state that it has
     }
 }
 
+TEST_CASE("slides: the last page after many long runs has its text") {
+    std::string text;
+    for (int i = 0; i < 20; ++i)
+        text += "cluster 5\nrun 100s\nsay \"Cluster " + std::to_string(i + 1) + ".\"\n";
+    const exports::Deck deck = DeckOf({ScriptOf(text), {{20, 20}}});
+    CHECK(Joined(deck.slides.at(0).content.caption) == Joined({"Cluster 20."}));
+}
+
 TEST_CASE("slides: a server is drawn from the step at which it is no longer hidden") {
     const exports::Deck deck = DeckOf({ScriptOf(
         "# lesson: 1\ncluster 3\nhide S3\nsay \"Two.\"\nrun 1ms\nhide none\nsay \"Three.\"\n")});
