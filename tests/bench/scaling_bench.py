@@ -107,6 +107,13 @@ def lecture_of_one_cluster(slides: int) -> list[str]:
     return write("in.raft", slide_lines(slides, slides))
 
 
+def lecture_of_many_layouts(slides: int) -> list[str]:
+    """Slides of text alternate with pictures, while the cluster keeps running."""
+    points = ["", 'point "A point."\n']
+    pages = (f'run 300ms\nslide "Slide {i}"\n{points[i % 2]}say "A text."' for i in range(slides))
+    return write("in.raft", [NEW_CLUSTER, *pages])
+
+
 def lesson(pages: int) -> list[str]:
     """Each five pages have three texts, a question with a scene, and a task."""
     lines = ["# title: Lesson", "# lesson: X", NEW_CLUSTER]
@@ -340,6 +347,7 @@ CASES = [
     Case("slides-pdf", 50, "slides", lecture, "slides -o out.pdf"),
     Case("slides-pptx", 50, "slides", lecture, "slides -o out.pptx"),
     Case("slides-pdf-one-cluster", 50, "slides", lecture_of_one_cluster, "slides -o out.pdf"),
+    Case("slides-pdf-many-layouts", 50, "slides", lecture_of_many_layouts, "slides -o out.pdf"),
     Case("slides-pptx-one-cluster", 50, "slides", lecture_of_one_cluster, "slides -o out.pptx"),
     Case("open-start-up", 0, "", nothing, title="Raftarium", saved_text=""),
     Case("open-script", 2000, "writes", script, title=FILE_TITLE),

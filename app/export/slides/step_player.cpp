@@ -57,7 +57,9 @@ core::Run& StepPlayer::RunAfterSolution(std::size_t number) {
 
 void StepPlayer::BeginSection(std::size_t number) {
     // A later pass over the steps from `number` on must not have to begin at the first step.
-    std::unique_ptr<core::Run> first = RunAt(number).Copy();
+    static_cast<void>(RunAt(number));
+    auto first = kept_runs_.contains(number) ? std::move(kept_runs_[number])
+                                             : std::exchange(moving_, {}).run;
     kept_runs_.clear();
     kept_runs_[number] = std::move(first);
 }
