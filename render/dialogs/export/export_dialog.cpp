@@ -166,6 +166,13 @@ class ExportSheet {
 
     // ---- Saving ----
 
+    [[nodiscard]] bool is_figure() const {
+        return content_ == ExportContent::kFigure || content_ == ExportContent::kSummary;
+    }
+    // Edited panels are not autosaved, so Save also writes them as a script.
+    [[nodiscard]] bool SavesScript() const {
+        return is_figure() && HasEditedPanels(kind_->range());
+    }
     [[nodiscard]] bool has_name() const { return !WithoutFolder(stem()).empty(); }
 
     [[nodiscard]] std::string script_path() const {
@@ -213,9 +220,7 @@ class ExportSheet {
                 {{Form::kCancelId, _("Cancel"), [&] { view_.PostIntent(CancelExport{}); }}});
         }
         form_.NewLine();
-        const bool is_figure =
-            content_ == ExportContent::kFigure || content_ == ExportContent::kSummary;
-        const bool can_copy = view_.app_state.can_copy_images && is_figure;
+        const bool can_copy = view_.app_state.can_copy_images && is_figure();
         // In a narrow form, the buttons wrap.
         float free_width = 130;
         if (!form_.is_narrow() && !view_.app_state.choose_file) free_width += 95;
@@ -234,8 +239,7 @@ class ExportSheet {
         const bool is_pressed =
             form_.Button(_("Save"), {.is_primary = can_save, .is_enabled = can_save});
         if ((is_pressed || form_.Entered()) && can_save) {
-            const bool is_edited_figure = is_figure && HasEditedPanels(kind_->range());
-            view_.PostIntent(SaveExport{RequestWithPath(), is_edited_figure ? script_path() : ""});
+            view_.PostIntent(SaveExport{RequestWithPath(), SavesScript() ? script_path() : ""});
             dialog_.saved_request = kind_->Request();
         }
     }
@@ -259,8 +263,11 @@ class ExportSheet {
                                                      : Ink::kMuted;
         // A browser chooses the folder, and may change the name.
         const bool is_download = view_.app_state.choose_file != nullptr;
+        const MsgId sent = SavesScript() ? _("The figure was sent to your browser's downloads, "
+                                             "with a script that keeps your edits.")
+                                         : _("The file was sent to your browser's downloads.");
         form_.Paragraph(is_download && notice.tone == Tone::kGood
-                            ? view_.Say(_("The file was sent to your browser's downloads."))
+                            ? view_.Say(sent)
                             : view_.translator.Say(notice.text),
                         {.ink = ink, .is_strong = true, .is_small = true, .is_announced = true});
         if (is_download || ui_.last_export_path.empty()) return;
