@@ -13,6 +13,8 @@
 
 namespace render::views {
 
+using raft::_;
+
 struct PictureView;
 struct UiState;
 struct View;

@@ -1058,17 +1058,22 @@ static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
     return false;
 }
 
+void LessonRunner::AddPictureTo(Narration& narration) const {
+    const Page& shown = pages_[ShownPageIndex()];
+    narration.visible_parts = shown.visible_parts;
+    narration.example_parts = shown.example_parts;
+    narration.departs_from_raft = DepartsFromRaft();
+    narration.example = CurrentExample();
+    if (!ended()) narration.slide = SlideAt(*script_, shown.end_line);
+}
+
 Narration LessonRunner::CurrentNarration() const {
     Narration narration{.page_count = page_count_, .in_side_run = Is<LeftPage>()};
     if (Is<LookingAhead>()) narration.state = Narration::State::kAnimating;
     if (pages_.empty()) return narration;
     const Page& page = current_page();
     const auto line = pages_[ShownPageIndex()].end_line;
-    narration.visible_parts = pages_[ShownPageIndex()].visible_parts;
-    narration.example_parts = pages_[ShownPageIndex()].example_parts;
-    narration.departs_from_raft = DepartsFromRaft();
-    narration.example = CurrentExample();
-    if (!ended()) narration.slide = SlideAt(*script_, line);
+    AddPictureTo(narration);
     narration.page = std::min(page_index_ + 1, page_count_);
     narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked ||
                             page.solution_was_shown;

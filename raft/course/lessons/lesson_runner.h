@@ -398,6 +398,8 @@ class LessonRunner {
     // Adds the lines of the task that begins at index `line`.
     void ReadTask(std::size_t line, Page& page) const;
     [[nodiscard]] static Narration::JudgedAnswer JudgedAt(const Page& page);
+    // Adds the parts, the example and the slide of the page that is shown.
+    void AddPictureTo(Narration& narration) const;
     // Adds the current question or task, with its choices and hints.
     void AddPromptTo(Narration& narration) const;
     // Adds the feedback on the last answer or on a failed task.
