@@ -6,8 +6,11 @@
 #include <cctype>
 #include <filesystem>
 
+#include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/types/print.h"
+#include "render/state/app_state.h"
+#include "render/state/ui_state.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {

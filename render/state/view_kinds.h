@@ -13,7 +13,7 @@
 
 namespace render::views {
 
-using raft::_;
+using raft::_;  // NOLINT(bugprone-reserved-identifier)
 
 struct PictureView;
 struct UiState;
