@@ -9,7 +9,6 @@
 
 #include "app/core/runs/export_script.h"
 #include "raft/base/text.h"
-#include "raft/course/challenges/challenge.h"
 #include "raft/course/lessons/example.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/setup_commands.h"
@@ -95,8 +94,8 @@ SlideStep SummaryOrEndStep(StepPlayer& player, std::size_t number, raft::Languag
              step.run().script().script.lines.size());
     if (list.summary.steps.empty()) {
         // The script of a challenge is only its start.
-        if (const auto& challenge = player.script().challenge)
-            step.text = challenge->goals.front().text.In(language);
+        if (player.script().challenge != nullptr)
+            step.text = _("The challenge begins with this cluster.").In(language);
         return step;
     }
     const raft::explain::SummaryStep& told = list.summary.steps[number - 1];
