@@ -56,6 +56,10 @@ zlib_filefunc_def CallbacksFor(ZipBuffer& output) {
 
 std::string EncodeZip(std::span<const ZipEntry> entries) {
     ZipBuffer output;
+    // A string that outgrows its capacity briefly holds its contents twice.
+    std::size_t total_size = 0;
+    for (const ZipEntry& entry : entries) total_size += entry.bytes.size();
+    output.bytes.reserve(total_size);
     zlib_filefunc_def io = CallbacksFor(output);
     zipFile archive = zipOpen2("", APPEND_STATUS_CREATE, nullptr, &io);
     RAFT_CHECK(archive != nullptr);

@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <numeric>
 #include <utility>
+#include <vector>
 
 #include "app/export/figures/figure_files.h"
 #include "app/export/figures/zip_archive.h"
@@ -342,11 +343,7 @@ Result<Done> CheckPandoc() {
 }
 
 PptxExport::PptxExport(Deck deck) : deck_(std::move(deck)) {
-    if (const auto created = folder_.Check(); !created.ok()) {
-        result_ = Error{created.error()};
-    } else {
-        input_files_ = PandocInput(deck_, folder_);
-    }
+    if (const auto created = folder_.Check(); !created.ok()) result_ = Error{created.error()};
 }
 
 std::optional<float> PptxExport::progress() const {
@@ -368,12 +365,15 @@ void PptxExport::DrawNextFigure() {
     if (!deck_.slides[index].content.bullet_points.empty()) return;
     Figure figure = deck_.slides[index].figure;
     figure.width_mm = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
-    input_files_.push_back(
-        {folder_.PathOf(SlideImageName(deck_, index)), EncodeFigure(figure, FigureFormat::kPng)});
+    // Written at once, because the images of a long deck would fill a hundred megabytes.
+    const OutputFile image[] = {
+        {folder_.PathOf(SlideImageName(deck_, index)), EncodeFigure(figure, FigureFormat::kPng)}};
+    if (const auto written = WriteFilesTogether(image); !written.ok())
+        result_ = Error{written.error()};
 }
 
 void PptxExport::StartPandoc() {
-    if (const auto written = WriteFilesTogether(input_files_); !written.ok()) {
+    if (const auto written = WriteFilesTogether(PandocInput(deck_, folder_)); !written.ok()) {
         result_ = Error{written.error()};
         return;
     }

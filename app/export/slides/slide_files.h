@@ -3,7 +3,6 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "app/export/figures/output_files.h"
 #include "app/export/slides/deck.h"
@@ -38,7 +37,6 @@ class PptxExport final : public raft::Job {
 
     Deck deck_;
     TemporaryFolder folder_{};
-    std::vector<OutputFile> input_files_{};
     std::size_t drawn_count_ = 0;
     // Declared after `folder_`, so that pandoc is stopped before the folder is removed.
     std::optional<Subprocess> pandoc_{};
